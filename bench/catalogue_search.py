@@ -19,8 +19,8 @@ from services.cases.catalogue import document_kinds, listing, publishing, yaml_l
 from services.cases.catalogue.chinese_scripts import to_pinyin, to_traditional
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
-from services.cases.catalogue.validation import proofs
-from services.cases.catalogue.validation.proofs import ProofGraph
+from services.cases.catalogue.validation import circular_and_strange_proofs
+from services.cases.catalogue.validation.circular_and_strange_proofs import ProofGraph
 from tests.support.factories.official_lists import as_csv, rows
 from tests.support.factories.proof_graphs import crossed, ring
 from tests.support.servers.processes import wait_until
@@ -77,7 +77,9 @@ def measure_proofs() -> tuple[float, float]:
 
 def _check(items: list[dict[str, Any]], cycles: int) -> float:
     begin = time.perf_counter()
-    found = len(list(proofs.errors_of(ProofGraph.of(items, document_kinds.document_kinds_of(items)))))
+    found = len(
+        list(circular_and_strange_proofs.errors_of(ProofGraph.of(items, document_kinds.document_kinds_of(items))))
+    )
     spent = time.perf_counter() - begin
     if found != cycles:
         raise RuntimeError(f"{found} circles were found where {cycles} are")

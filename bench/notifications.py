@@ -23,7 +23,7 @@ from bench.support.filings import measure_echo, prepare
 from chassis.db.database import Database
 from contracts.actors import Actor
 from onehall.local.platform import Platform
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.otp.commands import issue_code
 from services.identity.otp.domain import Recipient
 from services.identity.transaction import Call, Configuration

@@ -23,7 +23,7 @@ from chassis.migrate import migrate
 from contracts.actors import Actor
 from onehall.local import database
 from onehall.local.platform import Platform
-from services.rating.encounters import closed_cases
+from services.rating.encounters import case_rating_commands
 from services.rating.statistics import counters, queries
 from tests.support.rating.transactions import rating_transaction
 
@@ -118,4 +118,4 @@ def _rate(session: Session) -> object:
         "applicant": citizen.subject,
         "status": "closed",
     }
-    return closed_cases.rate_case(rating_transaction(session, citizen), case, 5, None)
+    return case_rating_commands.rate_case(rating_transaction(session, citizen), case, 5, None)

@@ -207,12 +207,12 @@ def create_inbox(op: Operations) -> None:
 
 
 def create_recently(op: Operations) -> None:
-    """Create the deduplication table, of what was done a short while ago (`chassis.db.deduplication`)."""
+    """Create the deduplication table, of what was done a short while ago (`chassis.db.cooldown_keys`)."""
     op.execute("CREATE TABLE recently (key bytea PRIMARY KEY, until timestamptz NOT NULL)")
 
 
 def create_schedule(op: Operations) -> None:
-    """Create the table of scheduled events: work that has to happen at a certain time (`chassis.db.scheduled_events`).
+    """Create the table of scheduled events: work that has to happen at a certain time (`chassis.db.job_scheduler`).
     A row is deleted after its work was done. After a failure, its `next_at` is later."""
     op.execute(
         """

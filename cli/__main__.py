@@ -20,14 +20,14 @@ LOCAL = "onehall.local.__main__"
 """The module with the commands that run a platform on this machine. They need packages that production does without."""
 MODULES = {
     **dict.fromkeys(("run", "up", "down", "status", "backup", "restore", "restart"), LOCAL),
-    "agreement": "cli.commands.agreements",
+    "agreement": "cli.commands.subscriptions_and_agreements",
     "audit": "cli.commands.audit_log",
     "bundle": "cli.offline.command",
     "case": "cli.commands.cases",
     "catalogue": "cli.commands.catalogue",
     "changes": "cli.commands.change_log",
     "client": "cli.commands.clients",
-    "delivery": "cli.commands.deliveries",
+    "delivery": "cli.commands.notification_deliveries",
     "demo": "cli.demo.command",
     "doctor": "cli.doctor.command",
     "events": "cli.commands.events",
@@ -37,7 +37,7 @@ MODULES = {
     "registry": "cli.commands.registries",
     "size": "cli.sizing.command",
     "source": "cli.commands.evidence_sources",
-    "subscription": "cli.commands.agreements",
+    "subscription": "cli.commands.subscriptions_and_agreements",
     "upstream": "cli.commands.external_logins",
     "user": "cli.commands.users",
 }

@@ -17,7 +17,7 @@ from starlette.exceptions import HTTPException
 
 from chassis.webhooks.ssrf_guard import Resolver
 from gateway import api, asyncapi, health_check, openapi
-from gateway.api.cases.official_names import NAME_TTL_SECONDS
+from gateway.api.cases.acting_staff_names import NAME_TTL_SECONDS
 from gateway.api.documents.resumable_uploads import TusVersionMiddleware
 from gateway.auth.external_login_client import ExternalLoginClient
 from gateway.auth.sessions import CookieCipher, Cookies, Visits, WebSessions
@@ -48,7 +48,7 @@ from gateway.settings import GatewaySettings
 from gateway.startup_report import report_startup
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics, static_files
-from gateway.web.csrf import (
+from gateway.web.csrf_and_security_headers import (
     BodyLimitMiddleware,
     CsrfMiddleware,
     HeaderLimitMiddleware,

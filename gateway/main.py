@@ -8,7 +8,7 @@ from chassis.config.settings import load
 from chassis.net import tls_expiry
 from chassis.observability import http_server, logs
 from gateway.app import create_app
-from gateway.http.server import BoundedProtocol
+from gateway.http.uvicorn_protocol import BoundedProtocol
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
 from gateway.rpc.http_fallback import HttpTransport

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.db.database import Session
 from chassis.messaging import outbox
 from contracts import access
@@ -97,7 +97,7 @@ def record_all(
     claimed = set[bytes]()
     for window in (DEDUPLICATION_WINDOW, CLIENT_DEDUPLICATION_WINDOW):
         keys = [key for key, data_access in by_key.items() if _window(data_access) == window]
-        claimed |= deduplication.claim(session, keys, window, now)
+        claimed |= cooldown_keys.claim(session, keys, window, now)
     outbox.add_alone(
         session, [_event(event, actor, data_access) for key, data_access in by_key.items() if key in claimed], actor
     )
@@ -109,7 +109,7 @@ def _window(data_access: DataAccess) -> timedelta:
 
 def _key(actor: Actor, data_access: DataAccess) -> bytes:
     about = data_access.number if data_access.number != "-" else data_access.account
-    return deduplication.key_of(
+    return cooldown_keys.key_of(
         "look", data_access.viewer.subject, actor.client, actor.channel, about, data_access.what, data_access.why
     )
 

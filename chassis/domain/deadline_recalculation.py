@@ -20,7 +20,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import Calendars
 from chassis.domain.working_days import Calendar, add_days, count_days
 from contracts.errors import ServiceUnavailable

@@ -13,7 +13,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.domain.places import Places
 from chassis.util import clock
@@ -77,7 +77,7 @@ def take(session: Session, envelope: Envelope) -> str:
     session.execute(_UPSERT, values)
     if isinstance(event, StaffLeft):
         session.execute(_LEAVE, {"account": event.account, "at": envelope.time})
-    scheduled_events.at(session, clock.now() + RECHECK_DELAY, GIVE_BACK, event.account, {})
+    job_scheduler.at(session, clock.now() + RECHECK_DELAY, GIVE_BACK, event.account, {})
     return event.account
 
 

@@ -144,7 +144,7 @@ class DeadLetter:
 
 @dataclass(frozen=True, slots=True)
 class QueueRequest:
-    """What the owner of a subscription's queue has asked the relay to do (`chassis.messaging.queue_requests`).
+    """What the owner of a subscription's queue has asked the relay to do (`chassis.messaging.queue_repair_requests`).
 
     - `events`: the ids of the dead letters that the request is about, or None for all of them.
     - `body`: an event to be sent to the queue.

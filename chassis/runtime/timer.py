@@ -21,7 +21,7 @@ from typing import Any
 from nameko import timer as nameko_timer
 from nameko.extensions import SharedExtension
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.runtime.extensions import ServiceDatabase
 from chassis.runtime.timer_wakeup import Waker
 from chassis.util import clock
@@ -65,13 +65,13 @@ class ScheduleWatch(SharedExtension):
     def _poll(self) -> None:
         is_any_due = True
         while True:
-            if is_any_due or scheduled_events.is_any_near():
+            if is_any_due or job_scheduler.is_any_near():
                 time.sleep(scaled(_POLL_SECONDS))
             else:
-                scheduled_events.wait_for_near(scaled(_IDLE_POLL_SECONDS))
+                job_scheduler.wait_for_near(scaled(_IDLE_POLL_SECONDS))
             service = self.container.service_name
             try:
-                due = scheduled_events.find_due(self.database.database, service, self._sleepers, clock.now())
+                due = job_scheduler.find_due(self.database.database, service, self._sleepers, clock.now())
                 is_any_due = bool(due)
                 for name in due:
                     self._sleepers[name]()
@@ -140,13 +140,13 @@ timer = Timer.decorator
 
 def on_due(name: str) -> Callable[[Callable[..., None]], Callable[..., None]]:
     """Decorate a method `method(self, session, due)`, so that it runs the events that were scheduled under this name
-    (`chassis.db.scheduled_events.at`). Each one runs in one transaction."""
+    (`chassis.db.job_scheduler.at`). Each one runs in one transaction."""
 
     def decorate(method: Callable[..., None]) -> Callable[..., None]:
         @functools.wraps(method)
         def run_due(self: Any) -> None:
             handler = functools.partial(method, self)
-            scheduled_events.run_due(self.database, self.name, name, handler, clock.now())
+            job_scheduler.run_due(self.database, self.name, name, handler, clock.now())
 
         entrypoint: Callable[..., None] = timer(interval=_DUE_SECONDS, is_due=name)(run_due)
         return entrypoint

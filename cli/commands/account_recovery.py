@@ -6,7 +6,7 @@ from __future__ import annotations
 import click
 
 from cli.common.identity_context import identity_call, user_name_of
-from cli.common.platform import operator_settings
+from cli.common.settings_and_databases import operator_settings
 from services.identity.staff.commands import begin_by_operator
 
 

@@ -11,7 +11,7 @@ import click
 
 from cli.common import existence_checks
 from cli.common.identity_context import cipher, identity_call
-from cli.common.platform import identity_database
+from cli.common.settings_and_databases import identity_database
 from contracts import access
 from services.identity.audit_log import cli_listing, hash_chain
 from services.identity.audit_log.domain import Cut, Link

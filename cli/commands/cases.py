@@ -20,9 +20,9 @@ from chassis.db.database import Database
 from chassis.messaging import dead_letters, subscriptions
 from chassis.messaging.dead_letters import DeadLetters, Filter
 from cli.commands.legacy_import import take_over
-from cli.common import parallel, process_status
+from cli.common import parallel_checks, process_status
 from cli.common.output import Line, State, parse_time, print_and_exit, with_json
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 from contracts import topology, typed
 from contracts.errors import NotFound
 from services.notify import delivery_tracking
@@ -106,7 +106,7 @@ def show(number: str, as_json: bool) -> None:
         "queues": _queues,
         **{f"heard by {name}": partial(_consumer_progress, name, number) for name in services if name != SOURCE},
     }
-    found = parallel.run_all(checks)
+    found = parallel_checks.run_all(checks)
     published = found[SOURCE]
     if isinstance(published, NotFound):
         raise published
@@ -184,7 +184,7 @@ def _dead(number: str, others: Iterable[topology.Queue]) -> dict[str, set[str]] 
                 dead[queue.name] = {letter.event_id for letter in letters}
         return dead
 
-    found = parallel.run_all({"dead": take})["dead"]
+    found = parallel_checks.run_all({"dead": take})["dead"]
     return None if isinstance(found, Exception) else found
 
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import click
 
-from cli.common.platform import cases_database
 from cli.common.progress import Progress
+from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue import cache, publishing, yaml_loader
 from services.cases.catalogue.data_import import item_lists, table_reader
 from services.cases.catalogue.data_import.item_lists import BrokenList

@@ -14,9 +14,9 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db import change_log as change_log_store
 from chassis.db.database import Database
-from cli.common import parallel
+from cli.common import parallel_checks
 from cli.common.output import Line, State, print_and_exit, with_json
-from cli.common.platform import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, identity_database
 from contracts import topology
 
 _SPANS = {"m": "minutes", "h": "hours", "d": "days"}
@@ -72,7 +72,7 @@ def changes(since: datetime, as_json: bool) -> None:
         **{f"changes at {service}": partial(_logged_changes, service, since) for service in topology.SERVICES},
     }
     lines, unseen = [], []
-    for what, found in parallel.run_all(checks).items():
+    for what, found in parallel_checks.run_all(checks).items():
         if isinstance(found, list):
             lines += found
         else:

@@ -12,7 +12,7 @@ from typing import Any
 import click
 
 from cli.common.identity_context import note_change
-from cli.common.platform import identity_database, operator_settings
+from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.actors import CHANNELS
 from services.identity import commands, encryption
 from services.identity.clients.domain import (

@@ -18,7 +18,7 @@ from chassis.messaging.dead_letters import DeadLetter, DeadLetters, Filter
 from chassis.messaging.inbox import PredecessorMissing
 from cli.commands import queues, replays
 from cli.common import existence_checks
-from cli.common.platform import broker_uri
+from cli.common.settings_and_databases import broker_uri
 from contracts import topology, typed
 from contracts.errors import NotFound
 from contracts.events import EVENTS

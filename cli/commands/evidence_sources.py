@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 
 import click
 
-from cli.commands.agreements import end_of
+from cli.commands.subscriptions_and_agreements import end_of
 from cli.common.identity_context import note_change
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.sources import agreement_commands, store
 from services.cases.sources.agreements import Agreement, Terms

@@ -25,7 +25,7 @@ from cli.common.identity_context import (
     note_change,
     vault,
 )
-from cli.common.platform import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, identity_database
 from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
 from services.cases.duplicate_claims.commands import backfill_hashes

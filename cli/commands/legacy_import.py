@@ -22,11 +22,11 @@ from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.util import clock
 from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
-from cli.common.platform import cases_database
 from cli.common.progress import Progress
+from cli.common.settings_and_databases import cases_database
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
+from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from services.cases.catalogue import cache as catalogue_cache
 from services.cases.catalogue.data_import import table_reader
 from services.cases.catalogue.model import Catalogue
@@ -38,7 +38,7 @@ from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
 from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.legacy_import.item_matching import ItemMatcher
 from services.cases.legacy_import.legacy_case import LegacyCase
-from services.cases.legacy_import.open_cases import find_running
+from services.cases.legacy_import.open_case_selection import find_running
 from services.cases.transaction import Transaction
 from services.cases.workflow.deadlines import Escalation, Rules
 from services.identity.assurance import TAKE_OVER

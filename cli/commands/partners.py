@@ -8,10 +8,10 @@ from datetime import UTC, datetime
 
 import click
 
-from cli.commands.agreements import end_of
+from cli.commands.subscriptions_and_agreements import end_of
 from cli.common.identity_context import note_change
 from cli.common.key_value_options import pairs
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.partners import commands, domain, store
 from services.cases.partners.domain import FilingAgreement

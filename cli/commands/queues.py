@@ -15,7 +15,7 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database
 from chassis.relay.queue_depths import WINDOW
-from cli.common import next_steps, parallel, process_status
+from cli.common import next_steps, parallel_checks, process_status
 from cli.common.findings import Finding
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import State, format_time, parse_time, print_and_exit, with_json
@@ -144,7 +144,7 @@ def _outboxes(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield findings about the events that wait in the services' databases. Some are not published yet, and others have
     arrived and wait for an earlier event of their case."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
-    for service, found in parallel.run_all({name: partial(_count_waiting, name) for name in named}).items():
+    for service, found in parallel_checks.run_all({name: partial(_count_waiting, name) for name in named}).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "outbox-unseen", {"service": service}, next="onehall doctor")
             continue

@@ -13,7 +13,7 @@ import click
 
 from chassis.config import settings
 from cli.common.identity_context import note_change
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.registries.adapter import NoAnswer, open_registry
 from services.cases.registries.settings import RegistrySettings

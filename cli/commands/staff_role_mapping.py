@@ -13,9 +13,9 @@ import click
 from chassis.util import yaml_files
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from services.identity.accounts.roles import Post
-from services.identity.notices import staff_directory_sync
-from services.identity.notices.staff_directory_sync import SyncPlan
-from services.identity.notices.staff_token_check import Calls
+from services.identity.notices import staff_sync_plan
+from services.identity.notices.staff_refresh_token_check import Calls
+from services.identity.notices.staff_sync_plan import SyncPlan
 from services.identity.staff import role_mapping_store, role_sync
 from services.identity.staff.role_mapping_rules import Change, Person, Rules, read_rules
 from services.identity.transaction import Call
@@ -50,7 +50,7 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
         with calls().transaction() as tx:
             role_sync.save_rules(tx, name, rules, has_list=has_list)
             note_change(tx.session, "upstream", name, "staff changed")
-        if failed := staff_directory_sync.apply(calls, name, found):
+        if failed := staff_sync_plan.apply(calls, name, found):
             raise click.ClickException(f"the rules count now, but the roles of {failed} people could not be changed")
     click.echo("All of this counts now.")
 
@@ -72,13 +72,13 @@ def _current_rules(calls: Calls, name: str) -> Rules:
 
 async def _find(calls: Calls, name: str, rules: Rules) -> tuple[SyncPlan, bool]:
     async with open_client() as http:
-        upstream = staff_directory_sync.open_upstream(calls(), name, http)
+        upstream = staff_sync_plan.open_upstream(calls(), name, http)
         if rules.covers_sub_departments and not isinstance(upstream, HasDepartments):
             raise click.ClickException(
                 f"{name} has no tree of departments: remove `sub_departments`, and name each group"
             )
         try:
-            found = await staff_directory_sync.find(calls, name, upstream, rules, renews=False)
+            found = await staff_sync_plan.find(calls, name, upstream, rules, renews=False)
         except NotSignedIn as error:
             raise click.ClickException(f"{name} does not say who works there: {error.word} ({error.reason})") from None
         return found, isinstance(upstream, ListsStaff)

@@ -14,7 +14,7 @@ from cli.commands.account_merge import join
 from cli.commands.account_recovery import recover
 from cli.common import existence_checks
 from cli.common.identity_context import identity_call, user_name_of
-from cli.common.platform import identity_database, operator_settings
+from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.actors import STAFF_ROLES
 from contracts.encodings import decode
 from services.identity import account_creation

@@ -7,7 +7,7 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database, Session
-from cli.common.platform import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, identity_database
 from contracts import topology
 from contracts.errors import NotFound
 from services.identity import store

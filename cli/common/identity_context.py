@@ -15,12 +15,12 @@ import click
 import chassis.crypto.encryption
 from chassis.db import change_log
 from chassis.db.database import Session
-from cli.common.platform import identity_database, operator_settings
+from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.access import COMMAND_LINE
 from contracts.actors import Actor
 from services.identity.encryption import Cipher, DecryptionError, InvalidEncryptionKey
 from services.identity.identifiers.vault import Vault
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.staff import queries
 from services.identity.transaction import Call, Configuration
 

@@ -17,7 +17,7 @@ from chassis.config import settings
 from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
 from chassis.util.state_folder import state_folder
-from cli.common import parallel
+from cli.common import parallel_checks
 from contracts import topology
 
 _TIMEOUT_SECONDS = 4.0
@@ -71,7 +71,7 @@ def poll_local(ports: Mapping[str, int]) -> list[ProcessStatus]:
 
 
 def _poll_at(endpoints: Mapping[str, str]) -> list[ProcessStatus]:
-    results = parallel.run_all(
+    results = parallel_checks.run_all(
         {name: partial(_poll, name, endpoint) for name, endpoint in endpoints.items()}, _TIMEOUT_SECONDS + 1
     )
     return [ProcessStatus(name, None) if isinstance(result, Exception) else result for name, result in results.items()]

@@ -10,7 +10,7 @@ import click
 
 from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
-from cli.common.platform import operator_settings
+from cli.common.settings_and_databases import operator_settings
 from cli.demo import production_guard
 from cli.demo.mailbox import SUBFOLDERS, Mailbox
 from services.identity.demo import ACCOUNTS

@@ -26,7 +26,7 @@ from chassis.messaging import event_history
 from contracts.actors import Actor
 from contracts.correction_reasons import UNREADABLE
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import domain, store
 from services.cases.attachments.domain import Attachment
 from services.cases.transaction import Transaction

@@ -25,7 +25,7 @@ from chassis.messaging import event_history
 from chassis.util import clock
 from cli.commands.legacy_import import cases_transaction
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call
-from cli.common.platform import cases_database, operator_settings
+from cli.common.settings_and_databases import cases_database, operator_settings
 from cli.demo import sample_messages
 from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
 from contracts.actors import SYSTEM, Actor

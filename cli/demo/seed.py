@@ -10,7 +10,7 @@ import click
 from chassis.config.settings import database_url
 from chassis.db.database import Database
 from cli.common.identity_context import identity_call
-from cli.common.platform import OperatorSettings
+from cli.common.settings_and_databases import OperatorSettings
 from services.cases.partners.demo import seed_partner
 from services.cases.sources.demo import seed_registers
 from services.cases.standard_texts.demo import seed_texts

@@ -18,7 +18,7 @@ from chassis.config import settings
 from chassis.observability import dependency_health, disk_space, statusz
 from chassis.util.state_folder import state_folder
 from cli.commands import queues
-from cli.common import next_steps, parallel, process_status
+from cli.common import next_steps, parallel_checks, process_status
 from cli.common.findings import Finding, format_text
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import Line, State, parse_time, print_and_exit, with_json
@@ -78,20 +78,20 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 
 def _find() -> list[Finding]:
-    first = parallel.run_all(
+    first = parallel_checks.run_all(
         {"processes": process_status.poll_all, "databases": databases.check, "locks": database_locks.find}
     )
     statuses = first["processes"]
     from_here = first["databases"] if isinstance(first["databases"], dict) else {}
     held = first["locks"] if isinstance(first["locks"], list) else []
     # these checks read tables. They come second, or they would wait for a lock, and count among those who wait
-    seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel.TIMEOUT_SECONDS
+    seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel_checks.TIMEOUT_SECONDS
     tables: dict[str, Callable[[], object]] = {
         "ends": partial(expiries.find, seconds - 1),
         "logins": external_logins.read,
     }
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
-    results = parallel.run_all(tables | of_cases, seconds)
+    results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]
     seen = dependency_reports.reported(statuses) if isinstance(statuses, list) else {}

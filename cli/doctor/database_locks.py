@@ -13,7 +13,7 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database, Session
-from cli.common import next_steps, parallel
+from cli.common import next_steps, parallel_checks
 from cli.common.findings import Finding
 from cli.common.output import State
 from contracts import topology
@@ -54,7 +54,9 @@ def find() -> list[Finding]:
     """Return a finding for each session that blocks others. Databases that do not respond are left out, because there
     is a finding about them already."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
-    results = parallel.run_all({name: partial(_check_database, name) for name in named}, parallel.TIMEOUT_SECONDS - 1)
+    results = parallel_checks.run_all(
+        {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
+    )
     return [finding for found in results.values() if not isinstance(found, Exception) for finding in found]
 
 

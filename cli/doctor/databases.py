@@ -13,7 +13,7 @@ from chassis.config import settings
 from chassis.db.database import Database
 from chassis.db.postgres import ERROR_CODES, FULL, NO_CONNECTION, READ_ONLY, error_code_of
 from chassis.observability import dependency_health
-from cli.common import next_steps, parallel
+from cli.common import next_steps, parallel_checks
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.doctor import impact
@@ -33,7 +33,9 @@ def check() -> dict[str, Finding | None]:
     """Map each service to the finding about its database's failure, or to None if the database works. This command
     connects to the databases itself."""
     named = [name for name in topology.SERVICES if os.environ.get(_setting(name))]
-    results = parallel.run_all({name: partial(_check_database, name) for name in named}, parallel.TIMEOUT_SECONDS - 1)
+    results = parallel_checks.run_all(
+        {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
+    )
     return {
         name: _failing(name, error_code_of(found)) if isinstance(found, Exception) else found
         for name, found in results.items()

@@ -11,10 +11,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.net import tls_expiry
-from cli.common import parallel
+from cli.common import parallel_checks
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.platform import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, identity_database
 from services.identity.oauth import signing_keys
 from services.identity.settings import IdentitySettings
 
@@ -35,10 +35,10 @@ _AGREEMENTS = text(
 )
 
 
-def find(seconds: float = parallel.TIMEOUT_SECONDS - 1) -> list[Finding]:
+def find(seconds: float = parallel_checks.TIMEOUT_SECONDS - 1) -> list[Finding]:
     checks = {"clients": _in_identity, "agreements": _in_cases, "certificates": _of_servers}
     expiries = []
-    for what, found in parallel.run_all(checks, seconds).items():
+    for what, found in parallel_checks.run_all(checks, seconds).items():
         if isinstance(found, Exception):
             expiries.append(Finding(State.UNSEEN, f"{what}-unseen"))
         else:

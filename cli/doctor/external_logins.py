@@ -9,7 +9,7 @@ from datetime import datetime
 from chassis.observability import dependency_health
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.platform import identity_database
+from cli.common.settings_and_databases import identity_database
 from cli.doctor.dependency_reports import DependencyReport
 from services.identity.staff import role_mapping_store
 from services.identity.upstreams import store

@@ -15,7 +15,7 @@ from chassis.config import hardening_checks, settings
 from chassis.db.database import Database
 from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
-from cli.common import parallel, process_status
+from cli.common import parallel_checks, process_status
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.process_status import ProcessesNotFound, ProcessStatus
@@ -111,7 +111,7 @@ def _about_roles() -> Iterator[Finding]:
         yield Finding(
             State.NOTE, "role-skipped", {"service": service, "setting": f"ONEHALL_{service.upper()}_DATABASE_URL"}
         )
-    for service, found in parallel.run_all(checks).items():
+    for service, found in parallel_checks.run_all(checks).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "role-unseen", {"service": service}, next="onehall doctor")
             continue

@@ -10,7 +10,7 @@ from sqlalchemy import text
 
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 
 MAX_NAMED = 10
 

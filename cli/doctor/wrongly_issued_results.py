@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.platform import cases_database
+from cli.common.settings_and_databases import cases_database
 from services.cases.results import backfill
 
 MAX_NAMED: Final = 10

@@ -21,7 +21,7 @@ from pydantic_settings import BaseSettings
 
 from chassis.config.settings import ProcessSettings, Settings
 from chassis.webhooks.settings import WebhookSettings
-from cli.common.platform import OperatorSettings
+from cli.common.settings_and_databases import OperatorSettings
 from contracts.topology import SERVICES, Process, processes
 from services.cases.registries.settings import RegistrySettings
 

@@ -3,7 +3,7 @@ authentication, is directly in this folder."""
 
 from gateway.api.account import access_log, inbox, mandates
 from gateway.api.bulletins import bulletins
-from gateway.api.cases import cases, delivery_status, progress
+from gateway.api.cases import cases, notification_status, progress
 from gateway.api.casework import notes, second_officer_confirmation
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
@@ -37,7 +37,7 @@ ROUTERS = tuple(
         encounters,
         rectifications,
         inbox,
-        delivery_status,
+        notification_status,
         contacts,
         otp_delivery,
         access_log,

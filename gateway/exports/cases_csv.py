@@ -8,7 +8,7 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from contracts.actors import Actor
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
+from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases

@@ -32,11 +32,11 @@ from gateway.pages.bulletins import uploads as bulletin_uploads
 from gateway.pages.cases import (
     case_lists,
     corrections,
-    delivery_status,
     detail,
     joint_case,
     live_updates,
     move_or_delete_file,
+    notification_status,
     progress_by_code,
     receipts,
     search,
@@ -60,7 +60,7 @@ from gateway.pages.counter import (
     visit,
     written_authority,
 )
-from gateway.pages.counter import message_form as counter_message_form
+from gateway.pages.counter import message_to_department as counter_message_form
 from gateway.pages.department import (
     case_systems,
     letters,
@@ -68,7 +68,7 @@ from gateway.pages.department import (
     staff_guide,
     standard_texts,
     statistics,
-    webhooks,
+    webhook_actions,
 )
 from gateway.pages.department import home as department
 from gateway.pages.documents import attachments, evidence, evidence_requests, phone_upload, preview, resumable_uploads
@@ -126,7 +126,7 @@ for part in (
     attachments,
     resumable_uploads,
     rate_own_case,
-    delivery_status,
+    notification_status,
     notification_templates,
     failed_deliveries,
     push_notifications,
@@ -138,7 +138,7 @@ for part in (
     mandate_requests,
     mandates,
     department,
-    webhooks,
+    webhook_actions,
     sign_in,
     signed_out,
     external_login,
@@ -206,7 +206,7 @@ for part in (*FILING, resumable_uploads):
     _add(part.router, APP_CHANNEL.base)
 for page_router in KIOSK_FILING:
     _add(page_router, KIOSK_CHANNEL.base)
-for part in (hidden_recommendations, push_notifications, inbox, device_approval, delivery_status, pictures):
+for part in (hidden_recommendations, push_notifications, inbox, device_approval, notification_status, pictures):
     _add(part.router, APP_CHANNEL.base)
 _add(certificates.router, APP_CHANNEL.base)
 for channel in (APP_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL):

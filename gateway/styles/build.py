@@ -8,7 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from gateway.styles import drawings
+from gateway.styles import icons_and_pictures
 from gateway.styles.node import node, npm
 
 HERE = Path(__file__).parent
@@ -38,7 +38,7 @@ TIMEOUT_SECONDS = 600
 
 def is_current() -> bool:
     sheets = [BUILD / f"{name}.css" for name in SHEETS]
-    others = (NOTICE, *(BUILD / name for name in SCRIPTS.values()), *drawings.files(BUILD))
+    others = (NOTICE, *(BUILD / name for name in SCRIPTS.values()), *icons_and_pictures.files(BUILD))
     if not all(each.exists() for each in (*sheets, *others)):
         return False
     sources = (*HERE.glob("*.scss"), *HERE.glob("*.py"), HERE / "package-lock.json")
@@ -92,7 +92,7 @@ def main() -> None:
     compile_style_sheets()
     copy_notice()
     copy_scripts()
-    drawings.draw(MODULES, BUILD, permission())
+    icons_and_pictures.draw(MODULES, BUILD, permission())
 
 
 if __name__ == "__main__":

@@ -14,7 +14,7 @@ from contracts.actors import Actor
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of
+from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page
 
 

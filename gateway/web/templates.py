@@ -68,15 +68,15 @@ _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
 
 @cache
 def icon(name: str) -> Markup:
-    """Return an icon for an action. `gateway/styles/drawings.py` lists those that exist. It is hidden from screen
-    readers, since the words beside it say the same."""
+    """Return an icon for an action. `gateway/styles/icons_and_pictures.py` lists those that exist. It is hidden from
+    screen readers, since the words beside it say the same."""
     drawn = Markup('<svg class="oh-icon" aria-hidden="true" focusable="false"><use href="{}#{}"/></svg>')
     return drawn.format(built("icons.svg"), name)
 
 
 @cache
 def picture(name: str, size: int = 56) -> Markup:
-    """Return a picture for a subject. `gateway/styles/drawings.py` lists those that exist."""
+    """Return a picture for a subject. `gateway/styles/icons_and_pictures.py` lists those that exist."""
     drawn = Markup('<img class="oh-picture" src="{}" width="{}" height="{}" alt="">')
     return drawn.format(built(f"pictures/{name}.svg"), size, size)
 

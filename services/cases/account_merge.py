@@ -12,9 +12,9 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
 from chassis.util import clock
 from contracts.actors import SYSTEM
@@ -85,9 +85,9 @@ def merge_accounts(session: Session, envelope: Envelope) -> str:
     cases = _merge(session, joined.former, joined.account)
     _emit_events(session, joined.former, joined.account, cases)
     # the event may be delivered twice
-    if scheduled_events.time_of(session, RECHECK, joined.former) is None:
+    if job_scheduler.time_of(session, RECHECK, joined.former) is None:
         data = {"account": joined.account, "cases": cases}
-        scheduled_events.at(session, clock.now() + RECHECK_DELAY, RECHECK, joined.former, data)
+        job_scheduler.at(session, clock.now() + RECHECK_DELAY, RECHECK, joined.former, data)
     return joined.account
 
 

@@ -12,15 +12,15 @@ from chassis.db.database import Session
 from chassis.domain import service_referrals
 from chassis.domain.actor_region import RegionalActorProvider
 from chassis.domain.calendars import published
-from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.service import Service
 from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
 from contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region.places import Places
-from services.cases.cross_region.places import read as read_places
+from services.cases.cross_region.office_directory import Places
+from services.cases.cross_region.office_directory import read as read_places
 from services.cases.encryption import ciphers_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from contracts.regions import is_within
 from services.cases.catalogue.model import Catalogue
-from services.cases.cross_region.places import Places
+from services.cases.cross_region.office_directory import Places
 
 Names = dict[str, dict[str, str]]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.cases import store
 from services.cases.case_number import filing_day
-from services.cases.casework import awaited_steps, deadline_timers
+from services.cases.casework import applicant_step_reminders, deadline_timers
 from services.cases.duplicate_claims.commands import index_filed
 from services.cases.store import Filed, Filing
 from services.cases.transaction import Transaction
@@ -27,7 +27,7 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
         index_filed(tx, filed.case, filing.form)
         store.add_events(tx.session, actions.submitted(filed.case, filing.by, filing.joint_item))
         deadline_timers.schedule_next(tx, filed.case)
-        awaited_steps.announce(tx, None, filed.case, filing.item.procedure)
+        applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
     return filed
 
 

@@ -13,7 +13,7 @@ from typing import TypeVar
 from contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases import store as cases
 from services.cases import validation
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.declarations.domain import require_codes
 from services.cases.joint_parts import domain as joint_rules

@@ -26,18 +26,18 @@ from services.cases.attachments.access import is_visible
 from services.cases.attachments.move_file import may_move
 from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
-from services.cases.casework import notes, staff
+from services.cases.casework import assignable_officers, notes
 from services.cases.catalogue.model import ServiceItem
 from services.cases.consultations import queries as consultations
 from services.cases.consultations.commands import may_ask
-from services.cases.cross_region import issuers
+from services.cases.cross_region import issuing_authority
 from services.cases.cross_region.contacts import contacts_of_case
 from services.cases.cross_region.views import cross_region_view, offices_view
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import queries as declaration_queries
 from services.cases.declarations import store as declarations
 from services.cases.declarations.domain import Declaration
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.documents.views import documents_view
 from services.cases.duplicate_claims import queries as duplicate_claims
 from services.cases.evidence.queries import evidence_of
@@ -51,10 +51,10 @@ from services.cases.transaction import Transaction
 from services.cases.undo_entry.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
 from services.cases.workflow import actions as workflow_actions
-from services.cases.workflow import correction_requests, decision_path, roles, states
+from services.cases.workflow import correction_history, one_step_decision_path, roles, states
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import Request
+from services.cases.workflow.correction_history import Request
 from services.cases.workflow.procedure import Procedure
 from services.cases.workflow.states import AWAITING
 
@@ -66,13 +66,13 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     """
     case, form, numbers, *_ = _require_visible(tx, number)
     access_log.log_access(tx, case, access.CASE, purpose)
-    staff.remember_system(tx)
+    assignable_officers.remember_system(tx)
     shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form)}
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, case, form):
         shown["doubts"] = doubts
-    shown |= staff.assignment_for_system(case, tx.actor)
+    shown |= assignable_officers.assignment_for_system(case, tx.actor)
     if numbers:
         shown["references"] = numbers
     if tx.actor.is_case_system and (photo := photos.list_states(tx, [case]).get(case.number)):
@@ -132,13 +132,13 @@ def get_case_file(
     access_log.log_access(tx, case, access.CASE, purpose)
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
-    asked, named = correction_requests.requests_in(rows), correction_requests.named_first(rows)
+    asked, named = correction_history.requests_in(rows), correction_history.named_first(rows)
     actions = result_queries.allowed_actions(tx, case, item.procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
     case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]
     names = _names_in(tx, case, rows, others)
-    undone, undoable = correction_requests.undone_in(rows), find_undoable(case, rows, tx.actor)
+    undone, undoable = correction_history.undone_in(rows), find_undoable(case, rows, tx.actor)
     history: list[HistoryEntry] = [
         {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
         for entry in readable(rows, tx.actor)
@@ -156,7 +156,7 @@ def get_case_file(
             "due": promised,
         },
         "history": history,
-        "item": described | issuers.shown_name(tx.places, item, case.region),
+        "item": described | issuing_authority.shown_name(tx.places, item, case.region),
         "documents": documents,
         "result": result_queries.summary(tx, number) if case.decision else None,
         "actions": actions,
@@ -175,7 +175,7 @@ def get_case_file(
     may_check = bool(check and check["may_record"])
     file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
     if case.status in AWAITING:
-        file["outstanding"] = outstanding.list_outstanding(
+        file["outstanding"] = outstanding_requests.list_outstanding(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
         )
     if "request_correction" in actions and case.asked_at:
@@ -242,7 +242,7 @@ def _documents(
     """
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, found.case.number) if found.has_files else []
     files = [each for each in attached if is_visible(tx, each)]
-    demanded, seen = correction_requests.documents_demanded(history), correction_requests.documents_seen(history)
+    demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched)
 
 
@@ -253,7 +253,7 @@ def _requestable_again(
 
     `has_come` says whether the requested document was provided.
     """
-    lacking = outstanding.list_outstanding(session, number, correction_requests)
+    lacking = outstanding_requests.list_outstanding(session, number, correction_requests)
     return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
 
 
@@ -264,7 +264,7 @@ def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Colle
         return {}
     # leave out entries of applicants, because an officer may also have acted for the applicant
     worked = [row.actor_subject for row in history if row.actor in states.STAFF]
-    return staff.names_of(tx, (case.assignee, *others, *worked, *map(roles.system_of, worked)))
+    return assignable_officers.names_of(tx, (case.assignee, *others, *worked, *map(roles.system_of, worked)))
 
 
 def _for_staff(
@@ -295,13 +295,13 @@ def _for_staff(
             "decisions": [],
         }
     choices = workflow_actions.choices(case, item.procedure)
-    colleagues = staff.list_colleagues(tx, case) if "assign" in actions else []
+    colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
     return {
         "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
         "notes": notes.notes_for(tx, case) if found.has_notes else [],
         "texts": standard_texts.list_for_case(tx, case, actions, language),
-        **staff.assigned_view(case, tx.actor, names),
-        **staff.system_view(tx, case),
+        **assignable_officers.assigned_view(case, tx.actor, names),
+        **assignable_officers.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": duplicate_claims.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
@@ -309,7 +309,9 @@ def _for_staff(
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),
         "decisions": [
-            name for name in decision_path.DECISIONS if decision_path.actions_to(name, tx.actor, case, item.procedure)
+            name
+            for name in one_step_decision_path.DECISIONS
+            if one_step_decision_path.actions_to(name, tx.actor, case, item.procedure)
         ],
     }
 

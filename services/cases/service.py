@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
 from chassis.domain.case_responses import CaseDetail, CaseFile, CaseView
@@ -21,19 +21,19 @@ from contracts.events.rectifications import HISTORY_OF
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
 from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import CATALOGUE, rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
-from services.cases.casework import deadline_timers, notes, staff, staff_departure
+from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
 from services.cases.catalogue import home_page, listing
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import Filter
 from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
-from services.cases.cross_region import issuers
+from services.cases.cross_region import issuing_authority
 from services.cases.cross_region.contacts import contacts_of
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import verification as declaration_checks
@@ -45,8 +45,8 @@ from services.cases.drafts.service import DraftEntrypoints
 from services.cases.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import fetchable_documents
-from services.cases.evidence.case_events import LIMIT as EVIDENCE_LIMIT
 from services.cases.evidence.service import EvidenceEntrypoints
+from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
 from services.cases.joint.service import JointEntrypoints
@@ -66,7 +66,7 @@ from services.cases.reports.fairness.service import FairnessEntrypoints
 from services.cases.reports.findings.service import FindingsEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
 from services.cases.results import account_merge as result_merge
-from services.cases.results import metrics as result_metrics
+from services.cases.results import official_seal_metrics as result_metrics
 from services.cases.results.service import ResultEntrypoints
 from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.sources import store as sources
@@ -162,7 +162,7 @@ class CasesService(
         described = joint_documents.shown(catalogue, item)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
-            **issuers.shown_name(self._places, item, item.region),
+            **issuing_authority.shown_name(self._places, item, item.region),
             "region_name": self._places.name_of(item.region),
             "contacts": contacts_of(self._places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),
@@ -414,7 +414,7 @@ class CasesService(
 
     add_note = rpc_in_transaction(notes.add_note)
     list_notes = rpc_in_transaction(queries.list_notes)
-    save_own_name = rpc_in_transaction(staff.save_own_name)
+    save_own_name = rpc_in_transaction(assignable_officers.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
 
     @timer(interval=deadline_recalculation.INTERVAL_SECONDS)
@@ -454,7 +454,7 @@ class CasesService(
     def prune_looks(self) -> None:
         """Prune the deduplication records of data accesses ("looks"), and the rows of `next_case`."""
         with self.transaction() as tx:
-            deduplication.prune(tx.session, tx.now)
+            cooldown_keys.prune(tx.session, tx.now)
             next_case.prune(tx.session, tx.now)
 
     @on_event("staff.appointed", "staff.left", at_once=True)

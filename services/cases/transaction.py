@@ -17,7 +17,7 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from contracts.actors import Actor
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.encryption import Ciphers
 from services.cases.workflow.deadlines import RULES, Rules
 

@@ -12,10 +12,10 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import timedelta
 from functools import lru_cache
 
-from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.service import Service
 from chassis.util import clock
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.settings import IdentitySettings
 from services.identity.transaction import Call, Configuration, Transaction
 

@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo, platform_clients, store
@@ -156,7 +156,7 @@ _REMOVERS = (
     upstream_store.remove_expired,
     sessions.remove_old_notices,
     signing_keys.remove_retired,
-    deduplication.prune,
+    cooldown_keys.prune,
 )
 
 

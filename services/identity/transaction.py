@@ -16,7 +16,7 @@ from typing import Any
 
 from chassis.db.database import Database, Session
 from contracts.actors import Actor
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 
 Offload = Callable[..., Any]
 """A function that runs another, slow function in a thread of its own, so that other calls need not wait

@@ -9,7 +9,7 @@ from typing import Any
 
 import httpx2
 
-from services.notify.api_client import Api, ApiUnavailable
+from services.notify.gateway_api_client import Api, ApiUnavailable
 from services.notify.rendering import known_locale
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 import httpx2
 
-from services.notify.api_client import Api, ApiUnavailable
+from services.notify.gateway_api_client import Api, ApiUnavailable
 
 
 class EndpointClient:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import MAINLAND, published
 from chassis.domain.case_responses import CaseView
 from chassis.runtime.event_handlers import on_event
@@ -16,19 +16,19 @@ from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from contracts.envelope import Envelope
 from services.notify import (
+    applicant_reached_reports,
     commands,
     delivery_receipts,
     delivery_tracking,
     inbox_threads,
     metrics,
     queries,
-    rating_invitations,
-    reach_reports,
+    rating_invitation_lookup,
     receipt_callbacks,
 )
 from services.notify.bulletins.service import BulletinEntrypoints
+from services.notify.contact_and_case_client import directory_of
 from services.notify.custom_templates.service import TextEntrypoints
-from services.notify.directory_client import directory_of
 from services.notify.escalations import commands as escalations
 from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations.digests import Mornings
@@ -97,7 +97,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @timer(interval=15)
     def report_reached(self) -> bool:
-        return reach_reports.report_changes(self.database, directory_of(self.settings).report_reached)
+        return applicant_reached_reports.report_changes(self.database, directory_of(self.settings).report_reached)
 
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
@@ -192,7 +192,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         case. Return None if there was no such invitation."""
         days = self.settings.rating_reply_days
         with self.database.transaction() as session:
-            return rating_invitations.find_invitation(session, self.actor, recipient, provider, replied_at, days)
+            return rating_invitation_lookup.find_invitation(session, self.actor, recipient, provider, replied_at, days)
 
     @rpc
     def list_given_up(self) -> dict[str, Any]:

@@ -6,8 +6,8 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import PathSecret, RpcSettings, TimeZone
 from chassis.domain.deadline_settings import CalendarFile
-from services.notify.api_client import ApiSettings
 from services.notify.cross_post_settings import PostSettings
+from services.notify.gateway_api_client import ApiSettings
 
 DEFAULT_ZONE = "Asia/Shanghai"
 

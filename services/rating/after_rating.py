@@ -4,7 +4,7 @@ bad one."""
 from __future__ import annotations
 
 from services.rating.rating_record import Opinion
-from services.rating.rectifications import rating_changes
+from services.rating.rectifications import sync_with_rating
 from services.rating.statistics import counters
 from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
@@ -16,6 +16,6 @@ def follow(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> 
 
     Return the rectification (the department's work on a bad rating) that is open afterwards, if there is one.
     """
-    work = rating_changes.follow(tx, opinion, before)
+    work = sync_with_rating.follow(tx, opinion, before)
     counters.count_opinion(tx, opinion, before)
     return work

@@ -9,7 +9,7 @@ from chassis.db.database import Session
 from chassis.domain import places
 from chassis.domain.actor_region import RegionalActorProvider
 from chassis.domain.calendars import published
-from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.service import Service
 from chassis.util import clock
 from contracts.actors import SYSTEM, Actor

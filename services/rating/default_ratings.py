@@ -13,8 +13,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from services.rating.domain import RatedCase
 from services.rating.statistics.counters import BY_DEFAULT, Dimensions, publish
@@ -52,7 +52,7 @@ def plan(tx: Transaction, case: RatedCase) -> None:
     if its region does not have this rule."""
     days = tx.settings.default_days.get(case.region)
     if days is not None:
-        scheduled_events.at(tx.session, tx.now + timedelta(days=days), DEFAULT, case.number, {})
+        job_scheduler.at(tx.session, tx.now + timedelta(days=days), DEFAULT, case.number, {})
 
 
 def count_unrated(tx: Transaction, due: Due) -> None:
@@ -68,14 +68,14 @@ def pause(tx: Transaction, case: RatedCase) -> None:
     The scheduled event is moved and not cancelled, because `take_out` has to find it.
     """
     if case.region in tx.settings.default_days:
-        scheduled_events.at(tx.session, tx.now + MAX_REVIEW_TIME, DEFAULT, case.number, {"is_reopened": True})
+        job_scheduler.at(tx.session, tx.now + MAX_REVIEW_TIME, DEFAULT, case.number, {"is_reopened": True})
         take_back(tx, case.number)
 
 
 def cancel(tx: Transaction, number: str) -> None:
     """Cancel the day on which a case would count as fairly satisfied, because it is being rated now. Call this before
     the rating is saved, and `take_back` at the end of the same transaction."""
-    scheduled_events.cancel(tx.session, DEFAULT, number)
+    job_scheduler.cancel(tx.session, DEFAULT, number)
 
 
 def take_back(tx: Transaction, number: str) -> None:

@@ -11,8 +11,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import end_of
 from services.rating.encounters.anonymization import detach
 from services.rating.rectifications.anonymous_follow_up import ask_again
@@ -37,7 +37,7 @@ def run_nightly_jobs(tx: Transaction, due: Due) -> None:
     if not due.data.get("is_detached"):
         tx.session.execute(_DETACH_LEGACY)
         is_detached = not detach(tx)
-        scheduled_events.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
+        job_scheduler.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
         return
     # lock the tables in the same order as others: tickets, then the counts for the next snapshot, then the public
     # statistics
@@ -46,4 +46,4 @@ def run_nightly_jobs(tx: Transaction, due: Due) -> None:
         ask_again(tx)
     make_snapshot(tx)
     counted = count_served(tx, due.data.get("counted", "-infinity"))
-    scheduled_events.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})
+    job_scheduler.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})

@@ -7,7 +7,7 @@ from typing import Any, Final
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating import access_log, domain, store
 from services.rating.encounters import store as encounters
-from services.rating.encounters.department_queries import may_read_rating
+from services.rating.encounters.anonymous_queries import may_read_rating
 from services.rating.encounters.views import named_view
 from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions

@@ -4,7 +4,7 @@ rectifications are in their own folders."""
 from __future__ import annotations
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
 from chassis.runtime.event_handlers import on_event
@@ -12,7 +12,7 @@ from chassis.runtime.timer import on_due, timer
 from contracts.envelope import Envelope
 from services.rating import default_ratings, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
-from services.rating.encounters import closed_cases
+from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands
 from services.rating.encounters.service import EncounterEntrypoints
 from services.rating.messages import actions
@@ -42,7 +42,7 @@ class RatingService(
 ):
     name = "rating"
 
-    rate_case = rpc_in_transaction(closed_cases.rate_case)
+    rate_case = rpc_in_transaction(case_rating_commands.rate_case)
     get_work_counts = rpc_in_transaction(ticket_queries.count_work)
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
@@ -51,13 +51,13 @@ class RatingService(
     @on_event("case.closed")
     def on_case_closed(self, session: Session, envelope: Envelope) -> None:
         tx = self.within(session)
-        closed_cases.invite_to_rate(tx, envelope)
+        case_rating_commands.invite_to_rate(tx, envelope)
         # do this last, because a rating also locks the row of the invitation before the encounter
         encounter_commands.save_encounter(tx, envelope)
 
     @on_event("case.reopened")
     def on_case_reopened(self, session: Session, envelope: Envelope) -> None:
-        closed_cases.wait_for_decision(self.within(session), envelope)
+        case_rating_commands.wait_for_decision(self.within(session), envelope)
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
@@ -86,9 +86,9 @@ class RatingService(
     def on_default_due(self, session: Session, due: Due) -> None:
         default_ratings.count_unrated(self.within(session), due)
 
-    @on_due(closed_cases.REMINDER)
+    @on_due(case_rating_commands.REMINDER)
     def on_reminder_due(self, session: Session, due: Due) -> None:
-        closed_cases.remind_to_rate(self.within(session), due)
+        case_rating_commands.remind_to_rate(self.within(session), due)
 
     @on_due(nightly_jobs.NIGHT)
     def on_night(self, session: Session, due: Due) -> None:

@@ -30,7 +30,7 @@ from supervisor.options import ServerOptions
 from chassis.broker_definitions import password_name
 from chassis.config.settings import load
 from cli.commands.legacy_import import TakeOverSettings
-from cli.common.platform import OperatorSettings
+from cli.common.settings_and_databases import OperatorSettings
 from contracts.broker_accounts import accounts
 from contracts.release import VERSION
 from contracts.topology import SERVICES, Process, processes, publishers

@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.account.access_log_schemas import AccessLog
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import CaseNumber, Code, Cursor, Limit
 from gateway.rpc_methods import identity
 

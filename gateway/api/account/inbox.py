@@ -6,7 +6,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.account.inbox_schemas import Inbox, Preferences
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import identity, notify
 from gateway.web.language_preference import save_language

@@ -7,7 +7,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api.account.mandate_schemas import Confirmation, ConfirmedGuardianship, Mandate, MandateGrant, Mandates
 from gateway.api.authentication import ActorOfKnownClient, CasesActor, Services
 from gateway.api.person_id_schemas import number_of
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id
 from gateway.rpc_methods import identity
 

@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import Services
 from gateway.api.bulletins.bulletin_schemas import Bulletin, BulletinKind, BulletinList
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
 from gateway.rpc_methods import notify
 from gateway.usecases.bulletin_files import with_urls

@@ -15,6 +15,7 @@ from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
+from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.case_filters import CaseFilterParams
 from gateway.api.cases.case_schemas import (
     AssignedCases,
@@ -29,17 +30,22 @@ from gateway.api.cases.case_schemas import (
     NextCase,
     PersonCases,
 )
-from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.person_id_schemas import PersonSearch, number_of
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
 from gateway.exports import cases_csv
-from gateway.exports.spreadsheets import MEDIA_TYPE
+from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.problems import catalogue_for
 from gateway.rpc_methods import cases
 from gateway.usecases import case_search
-from gateway.usecases.filing import account_of, file_for, filing_options, new_idempotency_key, with_consent_explanations
+from gateway.usecases.filing_context import (
+    account_of,
+    file_for,
+    filing_options,
+    new_idempotency_key,
+    with_consent_explanations,
+)
 
 router = make_router("cases", "/cases")
 

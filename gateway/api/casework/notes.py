@@ -5,10 +5,10 @@ from __future__ import annotations
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
+from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.cases import Purpose
-from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.casework.note_schemas import CaseNotes, CaseNoteWriting
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import IdempotencyKeyHeader
 from gateway.rpc_methods import cases
 

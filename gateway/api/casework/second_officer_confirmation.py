@@ -7,10 +7,10 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
+from gateway.api.cases.acting_staff_names import Colleague
 from gateway.api.cases.cases import IfMatch
-from gateway.api.cases.official_names import Colleague
 from gateway.api.casework.second_officer_schemas import CasesToConfirm, NewSecondOfficerRequest, SecondOfficerAsking
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc_methods import cases
 

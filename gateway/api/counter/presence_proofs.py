@@ -16,7 +16,7 @@ from gateway.api.counter.presence_schemas import (
     PresenceProof,
 )
 from gateway.api.person_id_schemas import number_of
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.rpc_methods import identity
 
 router = make_router("presence")

@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.department.standard_text_schemas import StandardText, StandardTextList, StandardTextWriting, TextUse
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id, Text
 from gateway.rpc_methods import cases
 

@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.department.statistics_schemas import CaseStatistics
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
 from gateway.rpc_methods import cases
 

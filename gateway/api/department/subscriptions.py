@@ -23,7 +23,7 @@ from gateway.api.department.subscription_schemas import (
     Triggered,
     TriggerRequest,
 )
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
 from gateway.usecases.webhook_url_check import WebhookUrlChecker

@@ -15,7 +15,7 @@ from gateway.api.department.webhook_schemas import (
     TestEvent,
     Webhook,
 )
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc_methods import cases
 

@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.documents.document_schemas import Documents, File
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
 from gateway.rpc_methods import cases

@@ -22,10 +22,10 @@ from gateway.api.documents.evidence_schemas import (
     OwnEvidenceList,
 )
 from gateway.api.etags import parse_if_match
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, id_number_of
+from gateway.usecases.filing_context import account_of, id_number_of
 
 router = make_router("evidence")
 

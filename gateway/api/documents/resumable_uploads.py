@@ -20,7 +20,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from contracts.errors import InvalidInput, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 from gateway.api.authentication import CasesActor, FileService, Services
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.errors import FileRefused
 from gateway.files.service import max_upload_bytes

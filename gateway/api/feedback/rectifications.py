@@ -14,7 +14,7 @@ from gateway.api.feedback.rectification_schemas import (
     RectificationFilter,
     RectificationList,
 )
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc_methods import rating
 

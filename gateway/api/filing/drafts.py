@@ -15,10 +15,10 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import Case
 from gateway.api.filing.draft_schemas import Draft, DraftBeginning, DraftList, DraftSaving, DraftSubmission, SavedDraft
 from gateway.api.joint.joint_schemas import WholeJoint
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import filing_options, with_consent_explanations
+from gateway.usecases.filing_context import filing_options, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled
 
 router = make_router("drafts", "/drafts")

@@ -19,7 +19,7 @@ from gateway.api.internal.contact_schemas import (
     StandingQuestion,
     UnreachableMails,
 )
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.rpc_methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
 

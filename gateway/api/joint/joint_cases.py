@@ -8,10 +8,10 @@ from starlette.responses import JSONResponse, Response
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import IdempotencyKey
 from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList, WholeJoint
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, filing_options, new_idempotency_key, with_consent_explanations
+from gateway.usecases.filing_context import account_of, filing_options, new_idempotency_key, with_consent_explanations
 
 router = make_router("joint cases", "/joint-cases")
 

@@ -11,7 +11,7 @@ from contracts.actors import Actor
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ChangedRating, EncounterList, EncounterRating, EncounterRatingGiving
 from gateway.api.ratings.rating_schemas import Rating
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Digits
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating

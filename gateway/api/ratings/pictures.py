@@ -9,7 +9,7 @@ from pydantic import BaseModel
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.download import show
 from gateway.files.multipart import FileForm

@@ -14,7 +14,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ClosingRating, EncounterRatingGiving
 from gateway.api.ratings.encounters import NO_STORE, rate
 from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiving, RatingStatistics
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
 from gateway.rpc_methods import cases, rating
 

@@ -9,10 +9,10 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
+from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.cases import IfMatch, Purpose
-from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.results.result_schemas import CertificateList, ResultDetails, Revocation, Verification
-from gateway.api.routers import make_router
+from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
 from gateway.certificates.download import download, download_sealed, unprinted_in
 from gateway.i18n import preferred

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
+from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from gateway.exports.statistics.queries import LISTS, PublicStatistics
 from gateway.i18n import Catalogue
 

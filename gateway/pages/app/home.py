@@ -10,12 +10,12 @@ from fastapi import APIRouter, Depends, HTTPException, Query, Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import APP_CHANNEL
-from gateway.pages.auth.clear_cookies import sign_out_of
 from gateway.pages.auth.oauth_client_flow import APP_CLIENT, begin, finish
 from gateway.pages.auth.sign_in import Level
+from gateway.pages.auth.sign_out_cleanup import sign_out_of
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.home import index
-from gateway.web.csrf import WITH_CAMERA
+from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH
 

@@ -12,12 +12,12 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import SignInRefused
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
-from gateway.pages.auth.clear_cookies import sign_out_of
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, begin, finish
 from gateway.pages.auth.oauth_endpoints import redirect_to_client
 from gateway.pages.auth.passkeys import has_host_name
 from gateway.pages.auth.reauthentication import ADD_PHONE, is_own_change, reauthentication_target, usable_upstreams
 from gateway.pages.auth.session_cookies import set_session
+from gateway.pages.auth.sign_out_cleanup import sign_out_of
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH, local_path

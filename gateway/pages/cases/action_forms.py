@@ -13,8 +13,8 @@ from contracts.correction_reasons import OTHER, with_reason
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN
-from gateway.pages.documents.certificate_photo import WITH_PHOTO
 from gateway.pages.documents.evidence import fetched
+from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.web.page import text_in
 
 ACCEPTING: Final = ("accept", "accept_provisionally", "accept_and_approve")

@@ -19,7 +19,7 @@ from contracts.errors import InvalidInput
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv, cases_xlsx
-from gateway.exports.spreadsheets import MEDIA_TYPE
+from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
 from gateway.pages.cases import search as person_search

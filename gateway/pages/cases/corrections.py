@@ -30,7 +30,7 @@ from gateway.pages.documents.attachments import (
 )
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of
+from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.page import Page, ThisPage
 

@@ -32,7 +32,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.ratings.rating_form import closing_in, shown_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, rating
-from gateway.web.csrf import WITH_CAMERA
+from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/cases")

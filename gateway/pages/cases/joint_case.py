@@ -13,7 +13,7 @@ from gateway.pages.documents.declarations import declared
 from gateway.pages.documents.evidence import unused_in_parts
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of
+from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import expected_on

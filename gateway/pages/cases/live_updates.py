@@ -12,7 +12,7 @@ from starlette.responses import Response, StreamingResponse
 from starlette.types import Receive, Scope, Send
 
 from contracts.errors import ServiceError
-from gateway.http.server import ENDLESS
+from gateway.http.uvicorn_protocol import ENDLESS
 from gateway.live_updates.listeners import Listeners, TooManyListeners
 from gateway.live_updates.streams import SESSION_ENDED, event_stream
 from gateway.rpc_methods import cases

@@ -10,7 +10,7 @@ from typing import Any, Final
 from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, workflow_steps
-from gateway.pages.documents import certificate_photo
+from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.evidence import fetched
 from gateway.web.appointment_text import appointment_of
 
@@ -130,7 +130,7 @@ def _come(shown: Shown) -> NextStep | None:
 
 
 def _bring_photo(shown: Shown) -> NextStep | None:
-    photo = certificate_photo.missing_in(shown.file, shown.translate)
+    photo = missing_certificate_photo.missing_in(shown.file, shown.translate)
     if photo is None or not photo.asked_at:
         return None
     return NextStep(shown.translate("next.photo"), shown.translate("next.photo-button"), "#documents")

@@ -18,14 +18,14 @@ from gateway.pages.cases import (
     action_forms,
     approval_fields,
     certificate_conflict,
-    refusals,
+    refusal_confirmation,
     second_officer_panel,
     status_text,
     workflow_steps,
     worklist,
 )
 from gateway.pages.cases.action_forms import Choice, Correction
-from gateway.pages.documents import certificate_photo
+from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
@@ -65,7 +65,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     correction = action_forms.correction_of(file, page.translate, posted)
     documents = [_with_views(each, correction) for each in common["documents"] if each["files"]]
     with_files = {each["code"] for each in documents}
-    photo = certificate_photo.missing_in(file, page.translate)
+    photo = missing_certificate_photo.missing_in(file, page.translate)
     # without the photo or an answer, the page offers to ask for it and not to approve the case
     lost = _lost_basis(file)
     unanswered = _unanswered(file, correction, page)
@@ -93,7 +93,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "repeats": file.get("repeats", ()),
         "answers_in_words": partial(answers_in_words, file["item"], page),
         "begins_with": begins_with,
-        "refuses_by": next((each for each in refusals.REFUSING if each in (*actions, *decisions)), ""),
+        "refuses_by": next((each for each in refusal_confirmation.REFUSING if each in (*actions, *decisions)), ""),
         "leads_on": is_officer,
         "texts": file.get("texts", ()),
         "forms": action_forms.forms_of(file, page.translate, posted),
@@ -101,12 +101,16 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "plain": [each for each in action_forms.PLAIN if each in actions and each not in shown_elsewhere],
         "photo": photo,
         "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
-        "asks_for_photo": certificate_photo.ASK if photo and "approve" in actions else "",
+        "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in actions else "",
         "granted": approval_fields.form_of(file, posted, page.translate, common["faults"]) if may_approve else None,
         "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
         "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
-        "reasoned": [each for each in refusals.REASONED if each in possible and each not in refusals.REFUSING],
-        "reasons": refusals.reasons_in(posted),
+        "reasoned": [
+            each
+            for each in refusal_confirmation.REASONED
+            if each in possible and each not in refusal_confirmation.REFUSING
+        ],
+        "reasons": refusal_confirmation.reasons_in(posted),
         "missing": action_forms.missing_of(file, page.translate),
         "note_asked": action_forms.request_note(file),
         "steps": workflow_steps.steps_of(file, page.translate),
@@ -127,7 +131,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "may_ask_for_opinion": file.get("may_ask_for_opinion", False),
         "opinion_typed": text_in(posted, "answer"),
         "looked_at_by": file.get("looked_at_by"),
-        "note": refusals.note_of_page(posted),
+        "note": refusal_confirmation.note_of_page(posted),
         "check_note": text_in(posted, "check_note"),
         "internal_note": text_in(posted, "text"),
         "just_acted": "acted" in page.request.query_params,
@@ -233,8 +237,8 @@ def _others(
 def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> list[str]:
     """Return texts that somebody has typed into fields that the page no longer has, because a colleague was faster. The
     page shows them, so that they are not lost."""
-    possible = refusals.possible_in(file)
-    gone = [f"{action}.reason" for action in refusals.REASONED if action not in possible]
+    possible = refusal_confirmation.possible_in(file)
+    gone = [f"{action}.reason" for action in refusal_confirmation.REASONED if action not in possible]
     if not possible:
         gone.append("note")
     if not may_approve:
@@ -251,7 +255,7 @@ def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, An
         return {"from_list": {}, "list_at": "", "done": None}
     params = page.request.query_params
     from_list = worklist.list_in(params) or worklist.list_in(posted)
-    event, before = refusals.EVENTS.get(params.get("did", "")), params.get("before", "")
+    event, before = refusal_confirmation.EVENTS.get(params.get("did", "")), params.get("before", "")
     return {
         "section": "/work",
         "from_list": from_list,

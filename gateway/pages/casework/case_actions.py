@@ -23,13 +23,13 @@ from gateway.pages.cases import (
     action_forms,
     approval_fields,
     certificate_conflict,
-    refusals,
+    refusal_confirmation,
     second_officer_panel,
     worklist,
 )
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
-from gateway.pages.documents import certificate_photo, evidence
+from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
@@ -87,8 +87,12 @@ async def act_on_case(page: ThisPage, number: str) -> Response:
         # no action was chosen: somebody has pressed Enter in a field, or has gone back from a question. Show the form
         # with what was typed
         return await show_page(page, number, posted=posted)
-    if action in refusals.REASONED:
-        error = refusals.reason_error(refusals.note_in(posted, action), page.translate) if is_confirmed(posted) else ""
+    if action in refusal_confirmation.REASONED:
+        error = (
+            refusal_confirmation.reason_error(refusal_confirmation.note_in(posted, action), page.translate)
+            if is_confirmed(posted)
+            else ""
+        )
         if error or not is_confirmed(posted):
             return await _ask_before_refusing(page, number, action, posted, error)
     return await _act(page, number, action, posted)
@@ -106,9 +110,9 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
     file = await read_file(page, number)
     if _has_changed(file, evidence.version_in(posted)):
         return await _show_changed(page, file, action, posted, 412)
-    if action not in refusals.possible_in(file):
+    if action not in refusal_confirmation.possible_in(file):
         return await _show_changed(page, file, action, posted, 409)
-    refusal = refusals.refusal_of(file, action, posted, page.translate, error)
+    refusal = refusal_confirmation.refusal_of(file, action, posted, page.translate, error)
     refill = [*refusal.fields, (f"{action}.reason", refusal.reason)]
     status = 422 if error else 200
     section = "/work" if NEXT in posted else "/cases"
@@ -129,7 +133,7 @@ def _has_changed(file: CaseFile, read: list[int] | None) -> bool:
 async def _act(page: Page, number: str, action: str, posted: FormData) -> Response:
     try:
         posted = await _save_internal_note(page, number, posted)
-        note = refusals.note_in(posted, action)
+        note = refusal_confirmation.note_in(posted, action)
         await _do(page, number, action, note, posted)
     except (ActionNotAllowed, CaseChanged) as error:
         file = await read_file(page, number)
@@ -155,14 +159,14 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
         return await show_page(page, number, 422, posted=posted, errors=error.faults)
     if all(field_error["rule"] == "original" for field_error in error.faults):
         return await _ask_whether_seen(page, number, action, posted)
-    if action in refusals.REASONED:
+    if action in refusal_confirmation.REASONED:
         return await _ask_before_refusing(page, number, action, posted, describe_error(error.faults[0], page.translate))
     at = "note" if error.faults[0]["pointer"] in ("/note", "/action") else "actions"
     return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
 
 
 async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> None:
-    if action == certificate_photo.ASK:
+    if action == missing_certificate_photo.ASK:
         await page.call(cases.ask_for_photo, number)
         return
     details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
@@ -172,9 +176,9 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
 async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormData, status: int) -> Response:
     """Show the case as it is now, because it has changed since the page was opened. But if the change is the result of
     this same form, the button was only pressed twice. Then continue as after a successful action."""
-    number, note = file["case"]["number"], refusals.note_in(posted, action)
+    number, note = file["case"]["number"], refusal_confirmation.note_in(posted, action)
     version = evidence.version_in(posted)
-    if version and refusals.is_done(file, action, note, version[0]):
+    if version and refusal_confirmation.is_done(file, action, note, version[0]):
         return await _redirect_after_action(page, number, action, posted)
     return await show_page(page, number, status, page.translate(_CONFLICT_MESSAGES[status]), posted=posted, file=file)
 
@@ -240,7 +244,7 @@ async def add_note(page: ThisPage, number: str) -> Response:
         await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
     except InvalidInput as error:
         return await show_page(page, number, 422, _note_error(page, error), posted=posted)
-    if refusals.note_of_page(posted) or refusals.reasons_in(posted):
+    if refusal_confirmation.note_of_page(posted) or refusal_confirmation.reasons_in(posted):
         # the text for the applicant has not been sent yet, so the page shows it again
         rest = [(name, value) for name, value in posted.multi_items() if name != "text"]
         return await show_page(page, number, posted=FormData(rest))

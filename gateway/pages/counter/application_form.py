@@ -32,7 +32,7 @@ from contracts.errors import (
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
-from gateway.pages.counter.clerk_actions import act, clerk_of
+from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
 from gateway.pages.documents.attachments import (
     are_refused,
@@ -53,9 +53,9 @@ from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of
+from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
-from gateway.web.csrf import WITH_CAMERA
+from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage, text_in
 
 log = logging.getLogger(__name__)

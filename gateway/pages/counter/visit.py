@@ -14,7 +14,7 @@ from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
-from gateway.pages.counter.clerk_actions import act, clerk_of
+from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
 from gateway.rpc.calls import InternalError

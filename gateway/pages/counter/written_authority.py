@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
-from gateway.pages.counter.clerk_actions import clerk_of
+from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START, without_visit
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity

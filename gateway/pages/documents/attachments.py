@@ -20,7 +20,7 @@ from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.i18n import Catalogue
-from gateway.pages.documents.certificate_photo import printed_in
+from gateway.pages.documents.missing_certificate_photo import printed_in
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web import form_recovery

@@ -20,7 +20,7 @@ from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.attachments import HANDED_IN, OPEN
 from gateway.pages.forms.fields import as_posted
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, id_number_of, why_unused
+from gateway.usecases.filing_context import account_of, id_number_of, why_unused
 from gateway.web.dates import is_day, last_day
 from gateway.web.page import Page, ThisPage, text_in
 

@@ -17,7 +17,7 @@ from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error
 from gateway.usecases.message_routing import write_message
 from gateway.web.case_number_input import CaseNumberQuery
-from gateway.web.csrf import WITH_POSITION
+from gateway.web.csrf_and_security_headers import WITH_POSITION
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 

@@ -12,7 +12,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
-from gateway.pages.cases.refusals import with_standard_text
+from gateway.pages.cases.refusal_confirmation import with_standard_text
 from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error, problem_of

@@ -12,7 +12,7 @@ from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import Fault, InvalidInput
-from gateway.exports.spreadsheets import MEDIA_TYPE
+from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
 from gateway.exports.statistics.queries import LISTS, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment

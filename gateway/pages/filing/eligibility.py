@@ -16,7 +16,7 @@ from contracts.identity_documents import ID_NUMBER
 from gateway.pages.forms.fields import Field, build_field
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of
+from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import source_of
 from gateway.web.page import Page
 

@@ -30,7 +30,7 @@ from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, filing_options, id_number_of
+from gateway.usecases.filing_context import account_of, filing_options, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter()

@@ -42,7 +42,7 @@ from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, filing_options
+from gateway.usecases.filing_context import account_of, filing_options
 from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage
 

@@ -12,11 +12,18 @@ from contracts.events import CorrectionRequested
 from services.cases import store, validation
 from services.cases.applicant_contact.queries import require_sender
 from services.cases.case_number import is_case_number
-from services.cases.casework import deadline_timers, notes, staff, staff_notifications
+from services.cases.casework import assignable_officers, deadline_timers, notes, staff_notifications
 from services.cases.partners import store as partners
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
-from services.cases.workflow import automatic_changes, correction_requests, deadlines, request_delivery, roles, states
+from services.cases.workflow import (
+    automatic_changes,
+    correction_history,
+    deadlines,
+    roles,
+    states,
+    undelivered_request_hold,
+)
 from services.cases.workflow.action_details import MAX_MISSING, MAX_TEXT
 from services.cases.workflow.case import Case, Change
 
@@ -24,8 +31,8 @@ RECORD_CALL: Final = "record_call"
 NAME_MISSING: Final = "name_missing"
 _MAX_HEADING: Final = 200
 _CHANGED_BY: Final[Mapping[bool | None, tuple[str | None, ...]]] = {
-    True: (request_delivery.PENDING, request_delivery.UNREACHED),
-    False: (None, request_delivery.PENDING),
+    True: (undelivered_request_hold.PENDING, undelivered_request_hold.UNREACHED),
+    False: (None, undelivered_request_hold.PENDING),
     None: (None,),
 }
 """For each report of `notify`, the values of `Case.reach` that it changes."""
@@ -49,14 +56,17 @@ def record_delivery(tx: Transaction, number: str, *, is_reached: bool | None) ->
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     if not _is_affected(case, is_reached=is_reached) or (not is_reached and _has_partner(tx, case)):
         return
-    if is_reached and case.reach == request_delivery.UNREACHED:
+    if is_reached and case.reach == undelivered_request_hold.UNREACHED:
         _restart_deadline(tx, case, None)
         return
     after = replace(
-        case, reach={True: None, False: request_delivery.UNREACHED, None: request_delivery.PENDING}[is_reached]
+        case,
+        reach={True: None, False: undelivered_request_hold.UNREACHED, None: undelivered_request_hold.PENDING}[
+            is_reached
+        ],
     )
     store.save_change(tx.session, Change(after, (), tx.actor, before=case))
-    if request_delivery.is_held(after):
+    if undelivered_request_hold.is_held(after):
         staff_notifications.ask_to_call(tx, after)
 
 
@@ -67,7 +77,7 @@ def _has_partner(tx: Transaction, case: Case) -> bool:
 
 def follow_clock(tx: Transaction, case: Case) -> None:
     """Ask for the call again, and plan the next reminder, if the last day of a held case has just been moved."""
-    if request_delivery.is_held(case) and case.updated_at == tx.now:
+    if undelivered_request_hold.is_held(case) and case.updated_at == tx.now:
         staff_notifications.ask_to_call(tx, case)
         reminders.plan(tx, case, tx.item(case.item, case.item_version))
 
@@ -81,16 +91,16 @@ def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: 
     needed.
     """
     case, _ = _lock(tx, number, RECORD_CALL)
-    if outcome not in request_delivery.RECORDED:
-        raise InvalidInput([validation.field_error("/outcome", "enum", list(request_delivery.RECORDED))])
+    if outcome not in undelivered_request_hold.RECORDED:
+        raise InvalidInput([validation.field_error("/outcome", "enum", list(undelivered_request_hold.RECORDED))])
     title = validation.require_text(heading, "/heading", _MAX_HEADING)
     text = validation.require_text(note, "/note", validation.MAX_NOTE - _MAX_HEADING - 1)
     if case.reach == outcome:
         # the button was pressed twice
         return
-    if not request_delivery.is_held(case) or case.reach == request_delivery.UNNAMED:
+    if not undelivered_request_hold.is_held(case) or case.reach == undelivered_request_hold.UNNAMED:
         raise ActionNotAllowed(RECORD_CALL, case.status)
-    if outcome == request_delivery.ATTEMPTED and text is None:
+    if outcome == undelivered_request_hold.ATTEMPTED and text is None:
         raise InvalidInput([validation.field_error("/note", "required", True)])
     notes.save_note(tx, number, "\n".join(filter(None, (title, text))))
     _restart_deadline(tx, case, outcome)
@@ -100,7 +110,7 @@ def name_missing(tx: Transaction, number: str, missing: str) -> None:
     """Complete the request of a case that was imported with what is missing, one thing in each line. The applicant gets
     it as a message. Raise the same errors as `record_call`."""
     case, actor = _lock(tx, number, NAME_MISSING)
-    if not request_delivery.is_held(case) or case.reach != request_delivery.UNNAMED:
+    if not undelivered_request_hold.is_held(case) or case.reach != undelivered_request_hold.UNNAMED:
         raise ActionNotAllowed(NAME_MISSING, case.status)
     _complete_request(tx, case, _things_in(missing), actor)
 
@@ -109,22 +119,27 @@ def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
     """Complete requests as `name_missing` does, with the texts of a corrected list, by case number. Requests that say
     what is missing stay as they are."""
     listed = store.load_cases(tx.session, missing)
-    for number in sorted(number for number, case in listed.items() if case.reach == request_delivery.UNNAMED):
+    for number in sorted(number for number, case in listed.items() if case.reach == undelivered_request_hold.UNNAMED):
         case, _ = deadline_timers.lock_to_act(tx, number, None)
-        if request_delivery.is_held(case) and case.reach == request_delivery.UNNAMED:
+        if undelivered_request_hold.is_held(case) and case.reach == undelivered_request_hold.UNNAMED:
             _complete_request(tx, case, [missing[number][:MAX_TEXT]], tx.actor)
 
 
 def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
     # the answers that the certificate needs were named when the case was imported
-    named = correction_requests.named_first(store.load_history(tx.session, case.number))
+    named = correction_history.named_first(store.load_history(tx.session, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
-    days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    days = undelivered_request_hold.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
     after = replace(
-        case, **days, reach=request_delivery.UNREACHED, asked_at=tx.now, updated_at=tx.now, sequence=case.sequence + 1
+        case,
+        **days,
+        reach=undelivered_request_hold.UNREACHED,
+        asked_at=tx.now,
+        updated_at=tx.now,
+        sequence=case.sequence + 1,
     )
     until = str(after.answer_by)
-    details = {"until": until, "missing": listed, correction_requests.COMPLETES: True}
+    details = {"until": until, "missing": listed, correction_history.COMPLETES: True}
     _save(tx, Change(after, (case.event(CorrectionRequested, until=until),), actor, details, case))
 
 
@@ -145,12 +160,12 @@ def _lock(tx: Transaction, number: str, action: str) -> tuple[Case, Actor]:
     roles.require_visible(tx.actor, case)
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(action)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     return case, tx.actor.as_staff(next(part for part in roles.roles_of(tx.actor, case) if part in states.STAFF))
 
 
 def _restart_deadline(tx: Transaction, case: Case, outcome: str | None) -> None:
-    days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    days = undelivered_request_hold.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
     _save(tx, automatic_changes.deadlines_moved(case, replace(case, **days, reach=outcome), tx.now))
 
 

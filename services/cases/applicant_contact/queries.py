@@ -15,7 +15,7 @@ from contracts.events import DataViewed
 from services.cases import contact_details, store
 from services.cases.case_number import is_case_number
 from services.cases.transaction import Transaction
-from services.cases.workflow import request_delivery, roles, states
+from services.cases.workflow import roles, states, undelivered_request_hold
 from services.cases.workflow.case import Case
 
 MAX_CASES: Final = 100
@@ -24,7 +24,7 @@ MAX_CASES: Final = 100
 def call_view(tx: Transaction, case: Case) -> CallView | None:
     """Return what the reader needs to reach the applicant. Return None unless the case waits for this, and the reader
     works on it."""
-    if not request_delivery.is_held(case) or not roles.may_work_on(tx.actor, case):
+    if not undelivered_request_hold.is_held(case) or not roles.may_work_on(tx.actor, case):
         return None
     found = contact_details.load(tx, [case])[case.number]
     return CallView(reach=str(case.reach), phone=found.phone, postal_address=found.postal)

@@ -11,9 +11,9 @@ from typing import Any, Final
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from contracts.events import CaseSuspended
-from services.cases import case_changes, store, validation
+from services.cases import locking_and_history, store, validation
 from services.cases.appointments import warnings
-from services.cases.casework.version_conflicts import reporting_changes, versions_read
+from services.cases.casework.staff_version_conflicts import reporting_changes, versions_read
 from services.cases.commands import act_on_case
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
@@ -89,7 +89,7 @@ def call_off(tx: Transaction, number: str, note: object = None, versions: Versio
 
 def _lock(tx: Transaction, number: str, action: str) -> Case:
     """Lock the case. Raise `NotPermitted` for everybody but its officers."""
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     if states.OFFICER not in roles.roles_of(tx.actor, case):
         raise NotPermitted(action)

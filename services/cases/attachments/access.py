@@ -21,7 +21,7 @@ from services.cases.joint_parts import store as joint_store
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import requests_in
+from services.cases.workflow.correction_history import requests_in
 
 _DRAFT = text("SELECT applicant, item, item_version FROM drafts WHERE id = CAST(:id AS uuid)")
 

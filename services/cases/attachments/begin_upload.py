@@ -10,7 +10,7 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
-from chassis.db.deduplication import key_of
+from chassis.db.cooldown_keys import key_of
 from contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,

@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.domain.case_responses import AttachmentView
 from contracts.actors import Actor
@@ -97,7 +97,7 @@ def save_part(
     )
     store.save_received(tx.session, attachment, tx.now + CHECK_LEASE if is_complete else None)
     if is_complete and attachment.answers is not None:
-        scheduled_events.at(tx.session, tx.now + domain.REMIND_UNSENT_AFTER, domain.UNSENT, attachment.number or "", {})
+        job_scheduler.at(tx.session, tx.now + domain.REMIND_UNSENT_AFTER, domain.UNSENT, attachment.number or "", {})
     if outcome is not None and is_complete:
         attachment = _check(tx, attachment, outcome)
     return to_check_view(attachment, document)

@@ -12,7 +12,7 @@ from chassis.domain.case_responses import AttachmentView
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from contracts.events import CaseDocumentMoved
-from services.cases import case_changes
+from services.cases import locking_and_history
 from services.cases import store as case_store
 from services.cases.attachments import domain, store
 from services.cases.attachments.access import UploadTarget, require, require_mine, require_target
@@ -64,7 +64,7 @@ def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome:
     store.move(tx.session, moved, tx.now)
     if move.case is not None and move.role is not None:
         facts = {"document": document, "former": file.document}
-        case_changes.add_history_entry(tx, move.case, CaseDocumentMoved, move.role, **facts)
+        locking_and_history.add_history_entry(tx, move.case, CaseDocumentMoved, move.role, **facts)
     return attachment_view(moved)
 
 

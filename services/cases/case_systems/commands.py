@@ -10,15 +10,15 @@ import uuid
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_systems import store
-from services.cases.case_systems.access import own_items, scope_of
-from services.cases.casework import staff
+from services.cases.case_systems.officer_scope import own_items, scope_of
+from services.cases.casework import assignable_officers
 from services.cases.catalogue import store as catalogue
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import ServiceItem
@@ -131,11 +131,11 @@ def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:
     by = {"subject": tx.actor.subject, "department": tx.actor.department, "region": tx.actor.region}
     next_job = {"system": system, "items": items, "by": by, "began": began, "is_last": is_last}
     if has_more:
-        scheduled_events.at(tx.session, tx.now, MOVE, key, next_job | {"after": numbers[-1], "is_left": is_left})
+        job_scheduler.at(tx.session, tx.now, MOVE, key, next_job | {"after": numbers[-1], "is_left": is_left})
     elif is_left:
-        scheduled_events.at(tx.session, tx.now + _RETRY_DELAY, MOVE, key, next_job)
+        job_scheduler.at(tx.session, tx.now + _RETRY_DELAY, MOVE, key, next_job)
     elif began and not is_last:
-        scheduled_events.at(tx.session, tx.now + _PROPAGATION_DELAY, MOVE, key, next_job | {"is_last": True})
+        job_scheduler.at(tx.session, tx.now + _PROPAGATION_DELAY, MOVE, key, next_job | {"is_last": True})
     return {"moved": moved, "more": has_more}
 
 
@@ -144,7 +144,7 @@ def _change(tx: Transaction, case: Case, system: str, *, is_given: bool) -> Chan
         return change_by(tx, case, "release") if case.assignee == system else None
     change = change_by(tx, case, "assign", Details(to=system)) if case.assignee is None else None
     try:
-        return staff.assigned_to_colleague(tx, change) if change is not None else None
+        return assignable_officers.assigned_to_colleague(tx, change) if change is not None else None
     except InvalidInput:
         # the case has moved to a region that the system does not serve
         return None

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.case_systems import store
-from services.cases.case_systems.access import own_items, scope_of
-from services.cases.casework import staff
+from services.cases.case_systems.officer_scope import own_items, scope_of
+from services.cases.casework import assignable_officers
 from services.cases.catalogue import store as catalogue
 from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction
@@ -21,7 +21,7 @@ def get_systems(tx: Transaction) -> dict[str, Any]:
     `may_choose` says whether the officer may change that.
     """
     require_officer(tx.actor)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     # another replica may have saved the newest choice, so the catalogue in memory does not have it yet
     chosen = catalogue.list_systems(tx.session)
     systems = store.list_systems(tx.session, scope_of(tx.actor))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.case_systems import commands, queries

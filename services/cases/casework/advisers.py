@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
-from services.cases.casework.staff import ACTIVE_WITHIN
+from services.cases.casework.assignable_officers import ACTIVE_WITHIN
 from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case

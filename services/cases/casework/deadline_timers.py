@@ -1,4 +1,4 @@
-"""Timers for the deadlines of cases. Each case has one row in `chassis.db.scheduled_events`, for the next time when
+"""Timers for the deadlines of cases. Each case has one row in `chassis.db.job_scheduler`, for the next time when
 something is due."""
 
 from __future__ import annotations
@@ -7,14 +7,14 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Final, TypedDict
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import Calendars
 from chassis.domain.deadline_recalculation import is_outdated, with_revision
 from services.cases import store
-from services.cases.case_changes import lock_or_reschedule, lock_with_clock
 from services.cases.casework import staff_notifications
-from services.cases.casework.version_conflicts import versions_read
+from services.cases.casework.staff_version_conflicts import versions_read
+from services.cases.locking_and_history import lock_or_reschedule, lock_with_clock
 from services.cases.transaction import Transaction
 from services.cases.workflow import automatic_changes, deadlines
 from services.cases.workflow.case import Case, Change
@@ -45,13 +45,13 @@ def schedule_next(tx: Transaction, case: Case) -> None:
         deadlines.last_day_begins(case, calendar, tx.rules),
     )
     if moment is None:
-        scheduled_events.cancel(tx.session, CLOCK, case.number)
+        job_scheduler.cancel(tx.session, CLOCK, case.number)
         return
     if last_day is not None and last_day > tx.now:
         moment = min(moment, last_day)
     # if the case is locked then, the event runs later; it still has to report everything that was due since this moment
     data = with_revision(tx.calendars, **{_SINCE: moment.isoformat()})
-    scheduled_events.at(tx.session, moment, CLOCK, case.number, data)
+    job_scheduler.at(tx.session, moment, CLOCK, case.number, data)
 
 
 def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case, Versions]:

@@ -6,12 +6,12 @@ import json
 from datetime import timedelta
 from typing import Final
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.domain.case_responses import CaseView
 from contracts.errors import IdempotencyKeyReused
 from services.cases import store
-from services.cases.case_changes import require_case
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
+from services.cases.locking_and_history import require_case
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
 from services.cases.workflow import roles
@@ -30,9 +30,9 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     if key is None:
         return False
     payload = json.dumps(request, ensure_ascii=False, sort_keys=True)
-    any_with_key = deduplication.key_of("once", tx.actor.client, tx.actor.hand, key)
-    this_with_key = deduplication.key_of("the same", tx.actor.client, tx.actor.hand, key, payload)
-    free = deduplication.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
+    any_with_key = cooldown_keys.key_of("once", tx.actor.client, tx.actor.hand, key)
+    this_with_key = cooldown_keys.key_of("the same", tx.actor.client, tx.actor.hand, key, payload)
+    free = cooldown_keys.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
     if any_with_key in free:
         return False
     if this_with_key in free:
@@ -49,4 +49,4 @@ def current_view(tx: Transaction, number: str) -> CaseView:
     case = require_case(store.load_case(tx.session, number), number)
     if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):
         roles.require_visible(tx.actor, case)
-    return {**case_view(case, tx.catalogue), **staff.assignment_for_system(case, tx.actor)}
+    return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}

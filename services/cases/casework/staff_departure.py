@@ -10,7 +10,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
 from contracts.errors import NotPermitted
@@ -33,12 +33,12 @@ def release_cases(tx: Transaction, account: str) -> None:
     to_release = [each for each in store.list_assigned(tx.session, account) if not _may_keep(tx, post, *each)]
     for seen, since in to_release:
         if released == BATCH_SIZE:
-            scheduled_events.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
+            job_scheduler.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
             return
         # do not wait for the lock: an action that has it also waits for the schedule, so they would deadlock
         case = store.try_lock_case(tx.session, seen.number)
         if case is None:
-            scheduled_events.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
+            job_scheduler.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
         elif case.assignee == account and not _may_keep(tx, post, case, since):
             item = tx.item(case.item, case.item_version)
             store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))

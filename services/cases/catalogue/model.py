@@ -16,11 +16,11 @@ from chassis.domain.service_referrals import ServiceReferral
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from services.cases import validation
-from services.cases.catalogue import departments
+from services.cases.catalogue import department_codes
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
-from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.search.entries import Entry, entry_of, entry_of_referral
 from services.cases.catalogue.search.index import Index
 from services.cases.catalogue.themes import themes_of
@@ -80,7 +80,7 @@ class ServiceItem:
         if self.authority == self.department:
             name: dict[str, str] | None = self.description.get("department_name")
             return name
-        return departments.name_of(self.authority) or {"zh-Hans": self.authority}
+        return department_codes.name_of(self.authority) or {"zh-Hans": self.authority}
 
     @cached_property
     def departments(self) -> frozenset[str]:

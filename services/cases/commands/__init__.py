@@ -10,8 +10,8 @@ from services.cases.commands.partner_filing import (
     require_agreed,
     submit_for_applicant,
 )
-from services.cases.commands.rating import handle_rating
-from services.cases.commands.rectification import handle_rectification
+from services.cases.commands.rating_event_handler import handle_rating
+from services.cases.commands.rectification_event_handler import handle_rectification
 from services.cases.commands.sample_events import trigger_event
 from services.cases.commands.submission import find_filed, submit_case, submit_draft
 

@@ -9,11 +9,11 @@ from typing import Any
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ItemIsJoint, ItemNotOnline, ItemVersionOutdated, NotFound
 from services.cases import validation
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region import filing as cross_region
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.cases.cross_region import counter_filing_check as cross_region
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.declarations.domain import require_declarable
 from services.cases.evidence.fetchable_documents import require_consents
 from services.cases.idempotency import digest_of, require_key

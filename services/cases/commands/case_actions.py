@@ -9,25 +9,25 @@ from typing import Any
 from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from services.cases import store, validation
-from services.cases.case_changes import as_platform
 from services.cases.casework import (
-    applicant_conflicts,
-    awaited_steps,
+    applicant_step_reminders,
+    applicant_version_conflicts,
+    assignable_officers,
     deadline_timers,
-    staff,
     staff_departure,
     staff_notifications,
 )
 from services.cases.catalogue.model import ServiceItem
 from services.cases.commands import dependent_parts
 from services.cases.consultations import commands as consultations
-from services.cases.cross_region import filing as cross_region
+from services.cases.cross_region import counter_filing_check as cross_region
 from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.duplicate_claims.commands import save_corrected
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import form_match, joint_sharing
+from services.cases.evidence import invalidation_on_form_change, joint_sharing
+from services.cases.locking_and_history import as_platform
 from services.cases.partners import withdrawal
 from services.cases.prefilling import commands as prefilling
 from services.cases.reminders import commands as reminders
@@ -61,14 +61,14 @@ def act_on_case(
     parsed = action_details.read(details)
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
-    staff.remember(tx)
-    unread = applicant_conflicts.events_unread(tx, case, action, versions)
+    assignable_officers.remember(tx)
+    unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
     if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
         tx, item, case, action, form, unread
     ):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
-        return {**case_view(case, tx.catalogue), **staff.assignment_for_system(case, tx.actor)}
+        return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
     try:
         change = actions.act(
             case,
@@ -77,41 +77,41 @@ def act_on_case(
             at=tx.now,
             note=text,
             details=parsed,
-            named=outstanding.load_named_first(tx.session, case) if action == "request_correction" else (),
-            versions=applicant_conflicts.versions_read(case, action, versions, unread),
+            named=outstanding_requests.load_named_first(tx.session, case) if action == "request_correction" else (),
+            versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
             procedure=item.procedure,
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
         )
         _require_known(tx, change, action, parsed, text)
         if action == "assign":
-            change = staff.assigned_to_colleague(tx, change)
+            change = assignable_officers.assigned_to_colleague(tx, change)
         if action == REOPEN:
             require_second_officer(tx, case, REOPEN, is_mistake=True)
             change = issuance.reopen(tx, item, change)
         granted = require_granted(tx, case, item, parsed) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
-        named = outstanding.load_named_first(tx.session, case)
+        named = outstanding_requests.load_named_first(tx.session, case)
         allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
         raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
-        outstanding.require_reason(tx.session, case, parsed.missing, text)
+        outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
     if action in ("accept", "accept_provisionally"):
-        outstanding.require_seen(tx.session, case, item.description, parsed)
+        outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
-    return {**case_view(change.case, tx.catalogue), **staff.assignment_for_system(change.case, tx.actor)}
+    return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
 
 
 def _is_done(
     tx: Transaction, item: ServiceItem, case: Case, action: str, form: object, unread: Sequence[str] | None
 ) -> bool:
     """Return whether the applicant has done this action already, with the same form."""
-    if not applicant_conflicts.is_done(action, unread):
+    if not applicant_version_conflicts.is_done(action, unread):
         return False
     if action == "finish_step":
         # if the case waits now, the step that was finished in the meantime is another one
@@ -151,7 +151,7 @@ def _missing_errors(
     if action == "supply" and tx.actor.channel == COUNTER and parsed.seen is None:
         # API clients at a counter have always supplied paper documents without naming them, and that must keep working
         return []
-    return outstanding.answer_errors(tx.session, case.number, item, form, parsed.seen or ())
+    return outstanding_requests.answer_errors(tx.session, case.number, item, form, parsed.seen or ())
 
 
 def _apply_answer(
@@ -181,7 +181,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
     version under which the case was filed, not the newest one."""
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator)
-    ended = form_match.follow_form(tx, item, case, form)
+    ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     save_corrected(tx, case, form)
     prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)
     return ended
@@ -211,5 +211,5 @@ def _apply_side_effects(
     if change.before and change.before.advisers:
         consultations.follow(tx, case)
     reminders.plan(tx, case, item)
-    awaited_steps.announce(tx, change.before, case, item.procedure)
+    applicant_step_reminders.announce(tx, change.before, case, item.procedure)
     deadline_timers.schedule_next(tx, case)

@@ -7,14 +7,14 @@ from typing import Final
 from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from services.cases import store, validation
-from services.cases.casework import deadline_timers, idempotency, staff
-from services.cases.casework.version_conflicts import reporting_changes
+from services.cases.casework import assignable_officers, deadline_timers, idempotency
+from services.cases.casework.staff_version_conflicts import reporting_changes
 from services.cases.commands.case_actions import act_on_case
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.results import photos
 from services.cases.results import queries as result_queries
 from services.cases.transaction import Transaction
-from services.cases.workflow import decision_path, roles, states
+from services.cases.workflow import one_step_decision_path, roles, states
 from services.cases.workflow.case import Case
 from services.cases.workflow.permissions import ANY_VERSION, Versions, error_by_state, require_person, require_version
 from services.cases.workflow.procedure import Procedure
@@ -38,7 +38,7 @@ def act_or_decide(
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
         return present_after(tx, number, action)
     with reporting_changes(tx, versions):
-        if action in decision_path.DECISIONS:
+        if action in one_step_decision_path.DECISIONS:
             return decide_at_once(tx, number, action, note=note, details=details, versions=versions)
         if action == photos.ASK:
             return _ask_for_photo(tx, number, note, form, versions)
@@ -58,13 +58,13 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
         raise NotPermitted(photos.ASK)
     if versions is not None and versions != ANY_VERSION and case.sequence not in versions:
         raise CaseChanged(case.number, case.sequence)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     try:
         photos.ask_for_photo(tx, number, text)
     except ActionNotAllowed as refusal:
         procedure, named = (
             tx.item(case.item, case.item_version).procedure,
-            outstanding.load_named_first(tx.session, case),
+            outstanding_requests.load_named_first(tx.session, case),
         )
         raise ActionNotAllowed(*refusal.args, result_queries.allowed_actions(tx, case, procedure, named)) from refusal
     return present_after(tx, number, photos.ASK)
@@ -95,9 +95,9 @@ def decide_at_once(
     """
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     procedure = tx.item(case.item, case.item_version).procedure
-    parts = require_person(tx.actor, case, decision_path.DECISIONS[name])
-    steps = decision_path.actions_to(name, tx.actor, case, procedure)
-    require_version(case, steps[0] if steps else decision_path.DECISIONS[name], versions)
+    parts = require_person(tx.actor, case, one_step_decision_path.DECISIONS[name])
+    steps = one_step_decision_path.actions_to(name, tx.actor, case, procedure)
+    require_version(case, steps[0] if steps else one_step_decision_path.DECISIONS[name], versions)
     if not steps:
         raise _refusal(tx, case, name, parts, procedure)
     if "accept" in steps:
@@ -110,9 +110,9 @@ def decide_at_once(
 
 def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure: Procedure) -> Exception:
     """Return why the case cannot be decided now: a colleague has it, or its status or step does not allow it."""
-    first = "accept" if case.status == states.SUBMITTED else decision_path.DECISIONS[name]
+    first = "accept" if case.status == states.SUBMITTED else one_step_decision_path.DECISIONS[name]
     refusal = error_by_state(tx.actor, case, first, parts, procedure.at(case.department), ())
     if isinstance(refusal, NotPermitted):
         return refusal
-    named = outstanding.load_named_first(tx.session, case)
+    named = outstanding_requests.load_named_first(tx.session, case)
     return ActionNotAllowed(name, case.status, result_queries.allowed_actions(tx, case, procedure, named))

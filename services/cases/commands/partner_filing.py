@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from chassis.domain.case_responses import CaseView
 from contracts.errors import Fault, FilingNotAgreed, InvalidInput
 from services.cases import store as cases
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import store as attachments
 from services.cases.commands.submission import submit_case
 from services.cases.drafts import commands as drafts

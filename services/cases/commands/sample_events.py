@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import select
 
-from chassis.messaging import queue_requests
+from chassis.messaging import queue_repair_requests
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.envelope import Envelope
@@ -23,15 +23,15 @@ from contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEnded
 from contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEvent, EvidenceRequested
 from contracts.filters import ANY, TYPES, matches
 from services.cases import store, validation
-from services.cases.case_changes import require_case
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
 from services.cases.catalogue.model import ServiceItem
-from services.cases.commands import sample_facts
+from services.cases.commands import sample_event_payloads
 from services.cases.evidence import consent
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.domain import DEPARTMENT, ORGANISATION, Evidence
-from services.cases.evidence.sources import sources_of
+from services.cases.evidence.source_lookup import sources_of
 from services.cases.filing import file_case
+from services.cases.locking_and_history import require_case
 from services.cases.store import Filing
 from services.cases.subscriptions import queries as subscriptions
 from services.cases.subscriptions.domain import Subscription
@@ -66,17 +66,17 @@ def trigger_event(tx: Transaction, name: str, event_type: str) -> dict[str, Any]
     event, sequence, is_real = build(tx, kind, subscription)
     passes_filter = matches(subscription.queue.patterns, event.routing_key)
     if not is_real or not passes_filter:
-        actor = sample_facts.role_of(kind)
+        actor = sample_event_payloads.role_of(kind)
         trace = request_context.traceparent.get(), request_context.correlation_id.get()
         envelope = Envelope(str(uuid.uuid4()), sequence, tx.now, _APPLICANT.channel, actor, event, *trace)
-        queue_requests.send(tx.session, subscription.queue, envelope)
+        queue_repair_requests.send(tx.session, subscription.queue, envelope)
     return {"type": event.type, "subject": event.subject, "case": event.number, "passes_filter": passes_filter}
 
 
 def _of_case(tx: Transaction, kind: type[CaseEvent], subscription: Subscription) -> SampleEvent:
     is_filing = kind is CaseSubmitted
     case = (None if is_filing else _newest(tx, subscription)) or _file(tx, _matching_item(tx, subscription))
-    facts = sample_facts.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
+    facts = sample_event_payloads.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
     return SampleEvent(case.event(kind, **facts), case.sequence, is_filing)
 
 
@@ -94,7 +94,7 @@ def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subsc
         case = _newest(tx, subscription) or _file(tx, _matching_item(tx, subscription))
     else:
         case = require_case(store.load_case(tx.session, request.number), request.number)
-    facts = sample_facts.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
+    facts = sample_event_payloads.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
     if request is not None:
         facts |= {"evidence": request.id, "paper": request.paper}
     about = {"number": case.number, "department": owner, "region": case.region, "kind": case.kind, "item": case.item}

@@ -9,18 +9,18 @@ from dataclasses import replace
 from chassis.domain.case_responses import CaseView
 from contracts.errors import NotFound
 from services.cases import draft_access, store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import commands as attachments
-from services.cases.case_changes import require_case
 from services.cases.commands.application_checks import prepare_filing
 from services.cases.declarations import commands as declaration_commands
 from services.cases.documents import from_registries
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence as draft_evidence
 from services.cases.evidence import consent
-from services.cases.evidence.unused_consents import find_unused
+from services.cases.evidence.unusable_consents import find_unused
 from services.cases.filing import file_case
 from services.cases.idempotency import case_filed_with, is_repeat, require_key, require_repeat
+from services.cases.locking_and_history import require_case
 from services.cases.prefilling import commands as prefilling
 from services.cases.store import Filing
 from services.cases.transaction import Transaction

@@ -11,16 +11,16 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import OpinionEnded, OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
-from services.cases import case_changes, validation
+from services.cases import locking_and_history, validation
 from services.cases import store as cases
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.casework.advisers import list_advisers
 from services.cases.consultations import store
 from services.cases.consultations.domain import ENDED, GIVEN, MAX_DAYS, MAX_OPEN, MISSED, Opinion, advisers_in
@@ -51,8 +51,8 @@ def ask(tx: Transaction, number: str, to: object, question: object, until: objec
     `until` is the last day for the answer. `name` is the officer's own, which colleagues read. Raise `NotFound`,
     `NotPermitted`, `ActionNotAllowed` or `InvalidInput`.
     """
-    staff.remember(tx)
-    staff.save_name(tx, name)
+    assignable_officers.remember(tx)
+    assignable_officers.save_name(tx, name)
     case = _lock(tx, number)
     if not may_ask(tx.actor, case):
         raise NotPermitted(ASK) if case.status in states.OPEN else ActionNotAllowed(ASK, case.status)
@@ -69,7 +69,7 @@ def ask(tx: Transaction, number: str, to: object, question: object, until: objec
     opinion = Opinion(*about, *party)
     store.add(tx.session, opinion)
     _update_read_access(tx, case, [*open_questions, opinion])
-    scheduled_events.at(tx.session, end_of(last), DEADLINE_EVENT, opinion.id, {"number": case.number})
+    job_scheduler.at(tx.session, end_of(last), DEADLINE_EVENT, opinion.id, {"number": case.number})
     _notify(tx, OpinionWanted, case, opinion.department, opinion.officer)
     return opinion.id
 
@@ -123,9 +123,9 @@ def give(tx: Transaction, number: str, opinion: str, answer: object, name: str |
     Raise `ActionNotAllowed` if the question has ended. The officer who was asked may have lost access to the case by
     then.
     """
-    staff.remember(tx)
-    staff.save_name(tx, name)
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    assignable_officers.remember(tx)
+    assignable_officers.save_name(tx, name)
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     found = _find(tx, case, opinion)
     if not _is_to(tx.actor, found) or (found.outcome is None and not is_for(tx.actor, case, found)):
         roles.require_visible(tx.actor, case)
@@ -174,7 +174,7 @@ def may_end(actor: Actor, case: Case, opinion: Opinion) -> bool:
 
 def expire(tx: Transaction, due: Due) -> None:
     """End a question whose last day is over, and notify whoever needs to know."""
-    case = case_changes.lock_or_reschedule(tx, due.data["number"], DEADLINE_EVENT, due)
+    case = locking_and_history.lock_or_reschedule(tx, due.data["number"], DEADLINE_EVENT, due)
     if case is None:
         return
     found = next((each for each in _open(tx, case) if each.id == due.key), None)
@@ -196,7 +196,7 @@ def follow(tx: Transaction, case: Case) -> None:
 
 
 def _lock(tx: Transaction, number: str) -> Case:
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     return case
 
@@ -240,5 +240,5 @@ def _notify_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion
 def _notify(tx: Transaction, event: type[WorkNotice], case: Case, department: str, account: str | None) -> None:
     about: dict[str, Any] = {"number": case.number, "item": case.item, "region": case.region}
     notice = event(notice=str(uuid.uuid4()), department=department, account=account or "-", **about)
-    actor = tx.actor.as_staff(states.OFFICER) if roles.is_staff(tx.actor) else case_changes.as_platform(tx.actor)
+    actor = tx.actor.as_staff(states.OFFICER) if roles.is_staff(tx.actor) else locking_and_history.as_platform(tx.actor)
     outbox.add(tx.session, notice, sequence=1, actor=actor)

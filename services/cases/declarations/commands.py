@@ -10,8 +10,8 @@ from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from contracts.events import CaseDeclared
 from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import declarable
-from services.cases.case_changes import add_history_entry, require_own
 from services.cases.declarations import domain, store
+from services.cases.locking_and_history import add_history_entry, require_own
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states

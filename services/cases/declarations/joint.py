@@ -13,12 +13,12 @@ from contracts.actors import Actor
 from contracts.events import CaseDeclared
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import store as attachments
-from services.cases.case_changes import add_history_entry
 from services.cases.declarations import domain as rules
 from services.cases.declarations import store
 from services.cases.declarations.commands import require_may_declare
 from services.cases.declarations.domain import Declaration
 from services.cases.joint_parts.domain import JointCase, Part
+from services.cases.locking_and_history import add_history_entry
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 

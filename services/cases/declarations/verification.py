@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, last_day, recalculated_data
 from chassis.domain.working_days import add_days, day_of, end_of
 from contracts.actors import SYSTEM
@@ -16,10 +16,10 @@ from contracts.events import CaseDeclarationChecked, CaseDeclarationOverdue
 from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import store as attachments
-from services.cases.case_changes import add_history_entry, lock_or_reschedule
 from services.cases.case_number import is_case_number
 from services.cases.catalogue.model import ServiceItem
 from services.cases.declarations import domain, store
+from services.cases.locking_and_history import add_history_entry, lock_or_reschedule
 from services.cases.results import commands as results
 from services.cases.results import domain as result_rules
 from services.cases.results.access import require_result
@@ -40,12 +40,12 @@ def follow(tx: Transaction, item: ServiceItem, case: Case, action: str) -> None:
     """
     if action == "reopen":
         store.drop_check(tx.session, case.number)
-        scheduled_events.cancel(tx.session, DEADLINE_EVENT, case.number)
+        job_scheduler.cancel(tx.session, DEADLINE_EVENT, case.number)
     elif action == "approve" and _rests_on_declarations(tx.session, case):
         today, days = day_of(tx.now), domain.check_days(item.description)
         last = add_days(tx.calendars.of(case.region), today, days)
         store.begin_check(tx.session, case, last)
-        scheduled_events.at(
+        job_scheduler.at(
             tx.session, end_of(last), DEADLINE_EVENT, case.number, deadline_data(tx.calendars, today, days)
         )
 
@@ -62,7 +62,7 @@ def recalculate_deadline(tx: Transaction, due: Due) -> None:
         last = last_day(calendar, due.data, check.due_on, today, may_move_back=True)
         store.move_check(tx.session, case.number, last)
         data = recalculated_data(tx.calendars, calendar, due.data, last, today)
-        scheduled_events.at(tx.session, end_of(last), DEADLINE_EVENT, case.number, data)
+        job_scheduler.at(tx.session, end_of(last), DEADLINE_EVENT, case.number, data)
 
 
 def _rests_on_declarations(session: Session, case: Case) -> bool:
@@ -81,7 +81,7 @@ def record(tx: Transaction, number: str, outcome: object, note: object) -> None:
         require_second_officer(tx, case, UNTRUE)
     end_request(tx, case, (UNTRUE,))
     store.save_check(tx.session, number, str(outcome), tx.actor.hand, tx.now)
-    scheduled_events.cancel(tx.session, DEADLINE_EVENT, number)
+    job_scheduler.cancel(tx.session, DEADLINE_EVENT, number)
     _, result, _ = require_result(tx, number)
     revokes = outcome == domain.UNTRUE and result.is_revocable
     role = replace(tx.actor, roles=(states.OFFICER,))

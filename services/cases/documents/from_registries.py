@@ -12,7 +12,7 @@ from typing import Any
 from chassis.db.database import Session
 from services.cases.evidence import store
 from services.cases.evidence.domain import FETCHED
-from services.cases.evidence.sources import either_way
+from services.cases.evidence.source_lookup import either_way
 
 Documents = Iterable[Mapping[str, Any]]
 

@@ -8,9 +8,9 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.case_responses import DraftView, SavedDraft
 from chassis.messaging import outbox
 from contracts import access
@@ -18,7 +18,7 @@ from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from contracts.events import DraftExpired, DraftExpiring
 from services.cases import access_log, draft_access, validation
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import domain, store
@@ -262,7 +262,7 @@ def _schedule_expiry_check(session: Session, draft_id: str, applicant: str, at: 
     # the time is part of the key, because the row of the running event is deleted after its handler and the new row
     # must stay
     key = f"{draft_id} {at.isoformat()}"
-    scheduled_events.at(session, at, EXPIRY_CHECK, key, {"draft": draft_id, "applicant": applicant})
+    job_scheduler.at(session, at, EXPIRY_CHECK, key, {"draft": draft_id, "applicant": applicant})
 
 
 def _require_mine(actor: Actor, draft: Draft) -> None:

@@ -24,7 +24,11 @@ from services.cases.drafts.domain import Draft
 from services.cases.evidence import consent as evidence_consent
 from services.cases.evidence import domain, fetchable_documents, form_comparison, joint_sharing, store, views
 from services.cases.evidence.applicant_decisions import WITHDRAWN
-from services.cases.evidence.case_events import (
+from services.cases.evidence.domain import Content, Evidence, Source
+from services.cases.evidence.form_comparison import save_check
+from services.cases.evidence.invalidation_on_form_change import fits, is_outdated
+from services.cases.evidence.source_lookup import sources_of
+from services.cases.evidence.source_requests_and_history import (
     ask_register,
     ask_source,
     due_at,
@@ -33,10 +37,6 @@ from services.cases.evidence.case_events import (
     new_from,
     not_one_of,
 )
-from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.form_comparison import save_check
-from services.cases.evidence.form_match import fits, is_outdated
-from services.cases.evidence.sources import sources_of
 from services.cases.sources import commands as source_commands
 from services.cases.sources import store as source_store
 from services.cases.transaction import Transaction

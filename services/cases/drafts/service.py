@@ -5,20 +5,20 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.case_responses import SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
 from services.cases.drafts import commands as draft_commands
-from services.cases.drafts import device_handover, evidence, quick_filing, registry_values, renewal
+from services.cases.drafts import device_handover, evidence, prefill_invalidation, quick_filing, renewal
 from services.cases.drafts import queries as draft_queries
 
 
 class DraftEntrypoints(CasesBase):
     list_drafts = rpc_of_filer(draft_queries.list_drafts)
     get_draft = rpc_of_filer(draft_queries.get_draft)
-    save_draft = rpc_of_filer(registry_values.save_draft)
+    save_draft = rpc_of_filer(prefill_invalidation.save_draft)
 
     @rpc
     def begin_draft(

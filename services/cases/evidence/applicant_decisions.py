@@ -10,15 +10,15 @@ from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNee
 from contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases import store as cases
 from services.cases import validation
-from services.cases.case_changes import add_history_entry, require_own
-from services.cases.casework import applicant_conflicts
+from services.cases.casework import applicant_version_conflicts
 from services.cases.duplicate_claims.commands import save_corrected
-from services.cases.evidence import domain, form_comparison, form_match, joint_sharing, store
-from services.cases.evidence.case_events import not_one_of, take_back
+from services.cases.evidence import domain, form_comparison, invalidation_on_form_change, joint_sharing, store
 from services.cases.evidence.domain import CORRECT, Content, Evidence
 from services.cases.evidence.form_comparison import save_check
-from services.cases.evidence.sources import sources_of
+from services.cases.evidence.source_lookup import sources_of
+from services.cases.evidence.source_requests_and_history import not_one_of, take_back
 from services.cases.evidence_comparison import differences
+from services.cases.locking_and_history import add_history_entry, require_own
 from services.cases.prefilling import commands as prefilling
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
@@ -46,7 +46,9 @@ def decide(tx: Transaction, number: str, document: object, act: object, reason: 
         raise NotFound("evidence", str(document)[:64])
     if act == domain.USE:
         item = tx.item(case.item, case.item_version).description
-        form_match.require_fitting(act, sources_of(item, tx.catalogue).get(evidence.document), form, content)
+        invalidation_on_form_change.require_fitting(
+            act, sources_of(item, tx.catalogue).get(evidence.document), form, content
+        )
     others = joint_sharing.others_of(tx, tx.actor, case, evidence, content, str(act))
     if act != domain.USE and case.joint and joint_sharing.acts_for_all(tx.session, tx.actor, case):
         store.stop_sharing(tx.session, case.joint, domain.root_of(evidence))
@@ -101,20 +103,25 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
         raise ActionNotAllowed(CORRECT, case.status)
     evidence, content = _require_seen(tx, number, document)
     item = tx.item(case.item, case.item_version)
-    form_match.require_fitting(
+    invalidation_on_form_change.require_fitting(
         CORRECT, sources_of(item.description, tx.catalogue).get(evidence.document), form, content
     )
     compared = form_comparison.compared_with(
         item.description, str(document), evidence.paper, form, content.fields, tx.catalogue
     )
     differing = {each.field: each.evidence_field for each in differences(compared)}
-    unread = applicant_conflicts.events_unread(tx, case, applicant_conflicts.CORRECT_BY_EVIDENCE, versions)
-    if applicant_conflicts.is_done(applicant_conflicts.CORRECT_BY_EVIDENCE, unread) and not _differing_of(
-        fields, differing
-    ):
+    unread = applicant_version_conflicts.events_unread(
+        tx, case, applicant_version_conflicts.CORRECT_BY_EVIDENCE, versions
+    )
+    if applicant_version_conflicts.is_done(
+        applicant_version_conflicts.CORRECT_BY_EVIDENCE, unread
+    ) and not _differing_of(fields, differing):
         return {"id": evidence.id, "status": evidence.status}
     _require_read(
-        case, applicant_conflicts.versions_read(case, applicant_conflicts.CORRECT_BY_EVIDENCE, versions, unread)
+        case,
+        applicant_version_conflicts.versions_read(
+            case, applicant_version_conflicts.CORRECT_BY_EVIDENCE, versions, unread
+        ),
     )
     if not differing:
         raise ActionNotAllowed(CORRECT, "same")
@@ -129,7 +136,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
         form | {field: content.fields[differing[field]] for field in chosen}, item.validator
     )
     validation.require_valid(corrected, item.validator)
-    ended = form_match.follow_form(tx, item, case, corrected)
+    ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
     save_corrected(tx, case, corrected)
     prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)
     more: dict[str, Any] = {"unused_consents": ended} if ended else {}

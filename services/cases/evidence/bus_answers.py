@@ -13,19 +13,19 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis.crypto.encryption import DecryptionError
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import MAX_TEXT, Envelope
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, ServiceError
 from contracts.events import EvidenceAnswered, EvidenceAnswerRefused
 from contracts.evidence import ANSWER_SCOPE
-from services.cases.case_changes import lock
 from services.cases.draft_access import parse_id
 from services.cases.evidence import commands, domain, metrics, store
-from services.cases.evidence.answer_keys import AnswerKeys
-from services.cases.evidence.case_events import emit_to_source
+from services.cases.evidence.bus_encryption_keys import AnswerKeys
 from services.cases.evidence.domain import Evidence
-from services.cases.evidence.sources import schema_of
+from services.cases.evidence.source_lookup import schema_of
+from services.cases.evidence.source_requests_and_history import emit_to_source
+from services.cases.locking_and_history import lock
 from services.cases.transaction import Transaction
 
 log = logging.getLogger(__name__)
@@ -61,10 +61,10 @@ def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope)
         _pass_over(event)
         return
     evidence = found[0]
-    key = deduplication.key_of("evidence-answer", event.department, envelope.id)
+    key = cooldown_keys.key_of("evidence-answer", event.department, envelope.id)
     try:
         with tx.session.begin_nested():
-            if deduplication.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now):
+            if cooldown_keys.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now):
                 payload = _decrypted(answer_keys, evidence, event.sealed)
                 commands.answer(tx.acting_as(_client_of(evidence)), evidence.id, payload)
     except NotFound:
@@ -72,7 +72,7 @@ def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope)
         _pass_over(event)
     except (InvalidInput, ActionNotAllowed, NotPermitted) as refusal:
         metrics.evidence_answers_refused.labels(event.department).inc()
-        if _may_send_refusal(tx, evidence) and deduplication.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now):
+        if _may_send_refusal(tx, evidence) and cooldown_keys.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now):
             _refuse(tx, evidence, envelope.id, refusal)
 
 
@@ -81,8 +81,8 @@ def _may_send_refusal(tx: Transaction, evidence: Evidence) -> bool:
 
     Each refusal stays in the history forever, so a faulty client gets only some.
     """
-    keys = (deduplication.key_of("evidence-refusal", evidence.id, str(number)) for number in range(MAX_REFUSALS))
-    return any(deduplication.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now) for key in keys)
+    keys = (cooldown_keys.key_of("evidence-refusal", evidence.id, str(number)) for number in range(MAX_REFUSALS))
+    return any(cooldown_keys.claim(tx.session, [key], DEDUPLICATION_WINDOW, tx.now) for key in keys)
 
 
 def _decrypted(answer_keys: AnswerKeys, evidence: Evidence, encrypted: str) -> dict[str, Any]:

@@ -7,21 +7,21 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import last_day, recalculated_data
 from chassis.domain.working_days import day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput, NotFound
 from contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
 from services.cases import store as cases
-from services.cases.case_changes import add_history_entry, as_platform, lock_or_reschedule
 from services.cases.catalogue.evidence_kinds import holders_in
 from services.cases.draft_access import parse_id
 from services.cases.evidence import domain, joint_sharing, source_answers, store
-from services.cases.evidence.case_events import LIMIT, emit_to_source, give_time, lock_owner, take_back
 from services.cases.evidence.domain import Answer, Content, Evidence
+from services.cases.evidence.source_requests_and_history import LIMIT, emit_to_source, give_time, lock_owner, take_back
+from services.cases.locking_and_history import add_history_entry, as_platform, lock_or_reschedule
 from services.cases.sources import commands as source_commands
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
@@ -104,7 +104,7 @@ def _take_answer(
 
 def _save_answer(tx: Transaction, evidence: Evidence, content: Content, given: Answer) -> Evidence:
     answered = domain.answered(evidence, given, tx.now)
-    scheduled_events.cancel(tx.session, LIMIT, evidence.id)
+    job_scheduler.cancel(tx.session, LIMIT, evidence.id)
     store.save(tx.session, answered)
     updated = replace(content, fields=given.fields, reason=given.reason, is_lost=None)
     store.save_content(tx.session, tx.ciphers.evidence, evidence.id, updated)
@@ -157,7 +157,7 @@ def recalculate_deadline(tx: Transaction, due: Due) -> None:
     until = end_of(last)
     store.save(tx.session, replace(evidence, due_at=until))
     source_commands.prolong(tx.session, evidence.id, until)
-    scheduled_events.at(
+    job_scheduler.at(
         tx.session, until, LIMIT, evidence.id, recalculated_data(tx.calendars, calendar, due.data, last, today)
     )
     give_time(tx, case, replace(evidence, due_at=until))

@@ -8,14 +8,14 @@ from typing import Any, Final
 
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from services.cases.case_changes import require_own
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, names_holders
 from services.cases.catalogue.model import Catalogue
-from services.cases.evidence import domain, form_match, joint_sharing, source_answers, store
-from services.cases.evidence.case_events import ask_source, enter_fetched, new_of, require_source
+from services.cases.evidence import domain, invalidation_on_form_change, joint_sharing, source_answers, store
 from services.cases.evidence.domain import Content, Evidence, Source
 from services.cases.evidence.form_comparison import save_check
-from services.cases.evidence.sources import form_of
+from services.cases.evidence.source_lookup import form_of
+from services.cases.evidence.source_requests_and_history import ask_source, enter_fetched, new_of, require_source
+from services.cases.locking_and_history import require_own
 from services.cases.results import queries as results
 from services.cases.sources.agreements import Allowed
 from services.cases.transaction import Transaction
@@ -41,9 +41,9 @@ def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
     there = store.list_of_case(tx.session, tx.ciphers.evidence, number, for_update=True)
     found = {each.document: (each, content) for each, content in there}
     evidence, content = found.get(source.document) or (new_of(case, source), Content())
-    if form_match.is_outdated(source, form, content):
+    if invalidation_on_form_change.is_outdated(source, form, content):
         # a replica of the previous release has corrected the form
-        evidence = form_match.end(tx, case, evidence)
+        evidence = invalidation_on_form_change.end(tx, case, evidence)
     if evidence.status in domain.FETCHED:
         return {"id": evidence.id, "status": evidence.status}
     is_for_all = joint_sharing.acts_for_all(tx.session, tx.actor, case)
@@ -125,7 +125,11 @@ def _fetch(
     ):
         # the account may have been confirmed for another person then
         is_theirs = content.asked_by in (None, tx.id_number)
-        if is_theirs and form_match.fits(source, form, content) and content.fields.keys() >= set(needed):
+        if (
+            is_theirs
+            and invalidation_on_form_change.fits(source, form, content)
+            and content.fields.keys() >= set(needed)
+        ):
             taken = domain.taken_from(evidence, domain.EARLIER, earlier.id, earlier.valid_until, tx.now)
             return taken, replace(content, reason=None)
     asked_by = tx.id_number if names_holders(source.paper) else None

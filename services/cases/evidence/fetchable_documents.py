@@ -11,7 +11,7 @@ from services.cases.catalogue.joint_parts import parts_of
 from services.cases.catalogue.model import Catalogue
 from services.cases.evidence import domain, views
 from services.cases.evidence.domain import Source
-from services.cases.evidence.sources import sources_of
+from services.cases.evidence.source_lookup import sources_of
 from services.cases.sources import store as source_store
 from services.cases.sources.agreements import allowing
 from services.cases.transaction import Transaction, TransactionFactory

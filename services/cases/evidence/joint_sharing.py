@@ -11,16 +11,19 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from contracts.actors import SYSTEM, Actor
 from services.cases import store as cases
 from services.cases.attachments.access import acts_for_whole
-from services.cases.case_changes import lock_or_reschedule
 from services.cases.evidence import domain, fetchable_documents, source_answers, store, views
-from services.cases.evidence.case_events import (
+from services.cases.evidence.domain import Content, Evidence, Source
+from services.cases.evidence.form_comparison import save_check
+from services.cases.evidence.invalidation_on_form_change import fits
+from services.cases.evidence.source_lookup import sources_of
+from services.cases.evidence.source_requests_and_history import (
     LEFT,
     LIMIT,
     ask_source,
@@ -29,13 +32,10 @@ from services.cases.evidence.case_events import (
     new_of,
     require_source,
 )
-from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.form_comparison import save_check
-from services.cases.evidence.form_match import fits
-from services.cases.evidence.sources import sources_of
 from services.cases.joint_parts import domain as joint_rules
 from services.cases.joint_parts import store as joint_cases
 from services.cases.joint_parts.domain import Part
+from services.cases.locking_and_history import lock_or_reschedule
 from services.cases.results import queries as results
 from services.cases.sources.agreements import Allowed
 from services.cases.transaction import Transaction
@@ -184,7 +184,7 @@ def waiting_with(
     others = others_of(tx, SYSTEM, case, evidence, content, domain.ANSWER)
     if others and source_answers.allowed_to(tx, evidence) is None:
         # the source may no longer answer for this part, but perhaps for another part, which asks again
-        scheduled_events.at(tx.session, tx.now, LEFT, evidence.id, {})
+        job_scheduler.at(tx.session, tx.now, LEFT, evidence.id, {})
         return []
     allowed = [source_answers.allowed_to(tx, each) for each, _ in others]
     return [(*other, each) for other, each in zip(others, allowed, strict=True) if each]
@@ -278,4 +278,4 @@ def _wait(session: Session, evidence: Evidence, other: Evidence) -> None:
     """
     store.save(session, evidence)
     if evidence.status == domain.ASKED:
-        scheduled_events.copy(session, LIMIT, other.id, evidence.id)
+        job_scheduler.copy(session, LIMIT, other.id, evidence.id)

@@ -21,14 +21,14 @@ from services.cases.evidence import (
     domain,
     fetchable_documents,
     form_comparison,
-    form_match,
+    invalidation_on_form_change,
     joint_sharing,
     source_answers,
     store,
     views,
 )
 from services.cases.evidence.domain import EXPIRED, Content, Evidence
-from services.cases.evidence.sources import sources_of
+from services.cases.evidence.source_lookup import sources_of
 from services.cases.evidence_comparison import FieldComparison, differences
 from services.cases.results import queries as results
 from services.cases.sources import store as source_store
@@ -37,7 +37,7 @@ from services.cases.store import load_history
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import requests_in
+from services.cases.workflow.correction_history import requests_in
 
 _UNSEEN = frozenset({domain.PROVIDED, domain.DECLINED})
 """The states of evidence in which only the applicant can see the content."""
@@ -84,7 +84,7 @@ def evidence_of(
         each.document: (each, content)
         for each, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
         # a replica of the previous release may have kept somebody else's document when the form was corrected
-        if not (is_open and form_match.is_outdated(sources.get(each.document), form, content))
+        if not (is_open and invalidation_on_form_change.is_outdated(sources.get(each.document), form, content))
     }
     reasons = (
         form_comparison.reasons_of(tx.session, tx.ciphers.evidence, [each for each, _ in there.values()])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -17,10 +17,10 @@ from services.cases.evidence import applicant_decisions, bus_answers, consent, j
 from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import queries as evidence_queries
 from services.cases.evidence import store as evidence_store
-from services.cases.evidence.answer_keys import AnswerKeys
-from services.cases.evidence.case_events import LEFT, LIMIT
-from services.cases.evidence.recheck import recheck
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.bus_encryption_keys import AnswerKeys
+from services.cases.evidence.corrected_form_recheck import recheck
+from services.cases.evidence.requests_without_agreement import release_uncovered
+from services.cases.evidence.source_requests_and_history import LEFT, LIMIT
 
 
 class EvidenceEntrypoints(CasesBase):

@@ -17,8 +17,8 @@ from services.cases.catalogue.evidence_kinds import holders_in
 from services.cases.catalogue.model import Catalogue
 from services.cases.evidence import domain
 from services.cases.evidence.domain import Answer, Content, Evidence
-from services.cases.evidence.form_match import is_one
-from services.cases.evidence.sources import schema_of
+from services.cases.evidence.invalidation_on_form_change import is_one
+from services.cases.evidence.source_lookup import schema_of
 from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Allowed
 from services.cases.transaction import Transaction

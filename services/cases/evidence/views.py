@@ -10,7 +10,7 @@ from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.evidence import domain
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.sources import form_of
+from services.cases.evidence.source_lookup import form_of
 from services.cases.sources.agreements import Allowed
 from services.cases.views import time_view
 

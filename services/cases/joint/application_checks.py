@@ -9,7 +9,7 @@ from typing import Any
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from services.cases import validation
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import joint_documents
 from services.cases.attachments.domain import declarable
@@ -17,8 +17,8 @@ from services.cases.catalogue.joint_parts import Part as Described
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.commands.application_checks import require_offered, require_originals
-from services.cases.cross_region.filing import is_foreign
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.cases.cross_region.counter_filing_check import is_foreign
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.declarations.domain import require_codes, require_declarable
 from services.cases.evidence.fetchable_documents import require_consents
 from services.cases.idempotency import digest_of, require_key

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, draft_access, validation
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.case_number import is_case_number
 from services.cases.drafts import commands as drafts
 from services.cases.idempotency import is_repeat, joint_case_filed_with, require_key

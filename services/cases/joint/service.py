@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from contracts.errors import InvalidInput, ItemVersionOutdated
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.joint import application_checks, commands, queries
 

@@ -15,8 +15,8 @@ from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence as draft_evidence
 from services.cases.evidence import consent
 from services.cases.evidence.domain import Source
-from services.cases.evidence.sources import sources_of
-from services.cases.evidence.unused_consents import LATER_PART, NOT_FETCHED, find_unused
+from services.cases.evidence.source_lookup import sources_of
+from services.cases.evidence.unusable_consents import LATER_PART, NOT_FETCHED, find_unused
 from services.cases.idempotency import require_repeat
 from services.cases.joint.application_checks import JointFiling
 from services.cases.joint_parts import domain, store

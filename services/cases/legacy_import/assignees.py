@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.transaction import Transaction
@@ -15,7 +15,7 @@ class Assignees:
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
-        self._officers: dict[tuple[str, str], list[staff.Officer]] = {}
+        self._officers: dict[tuple[str, str], list[assignable_officers.Officer]] = {}
 
     def assign(self, imported: ImportedCase) -> ImportedCase:
         """Return the case with its assignee, if exactly one officer who may work on it has this name."""
@@ -23,7 +23,7 @@ class Assignees:
         if name is None:
             return imported
         if office not in self._officers:
-            self._officers[office] = staff.list_officers(self._tx, *office)
+            self._officers[office] = assignable_officers.list_officers(self._tx, *office)
         found = [
             each for each in self._officers[office] if name in (value_parsers.name(each.name or ""), each.username)
         ]

@@ -9,9 +9,9 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.db.deduplication import key_of
+from chassis.db.cooldown_keys import key_of
 from contracts.errors import ActionNotAllowed
-from services.cases import case_changes
+from services.cases import locking_and_history
 from services.cases.attachments import domain, store
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.transaction import Transaction
@@ -47,7 +47,7 @@ def begin(tx: Transaction, number: str, file: NewFile) -> Attachment | None:
 
     Raise `ActionNotAllowed` if the case has ended, and `InvalidInput` if it has no room for the file.
     """
-    case = case_changes.require_case(case_changes.lock(tx.session, number), number)
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), number)
     if imported := find_imported(tx, number, file):
         if imported.status != domain.UPLOADING:
             return None

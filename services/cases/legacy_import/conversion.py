@@ -27,7 +27,7 @@ from contracts.events import (
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.document_matching import in_words, received
 from services.cases.legacy_import.legacy_case import LegacyCase, Pause, is_redundant
-from services.cases.workflow import deadlines, request_delivery, states
+from services.cases.workflow import deadlines, states, undelivered_request_hold
 from services.cases.workflow.actions import begun
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import Rules
@@ -206,7 +206,7 @@ def _waiting(case: Case, pause: Pause, calendar: Calendar, rules: Rules, now: da
     today = day_of(now)
     case = replace(case, status=states.CORRECTION_REQUESTED, status_before_correction=case.status, asked_at=pause.begin)
     # nobody knows whether the legacy system has reached the applicant, or has named this last day
-    case = replace(case, reach=request_delivery.UNREACHED if pause.reason else request_delivery.UNNAMED)
+    case = replace(case, reach=undelivered_request_hold.UNREACHED if pause.reason else undelivered_request_hold.UNNAMED)
     if pause.until is not None and day_of(pause.until) > today:
         return replace(case, answer_by=add_days(calendar, day_of(pause.until), 0))
     # a day that has passed ended nothing in the legacy system, so the applicant gets the usual time again

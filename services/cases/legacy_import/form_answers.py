@@ -12,8 +12,8 @@ from services.cases import validation
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
 from services.cases.catalogue.data_import.cells import plain_code, word
 from services.cases.legacy_import import value_parsers
+from services.cases.legacy_import.empty_value_markers import is_no_answer
 from services.cases.legacy_import.legacy_case import LegacyCase
-from services.cases.legacy_import.placeholders import is_no_answer
 from services.cases.prefilling.form_fill import fill, fitting
 
 _SOURCE: Final = "former-system"

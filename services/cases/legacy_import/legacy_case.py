@@ -12,9 +12,9 @@ from contracts import typed
 from services.cases.catalogue.data_import.cells import ROUNDED, folded, plain_code
 from services.cases.catalogue.model import ServiceItem
 from services.cases.legacy_import import status_mapping, value_parsers
+from services.cases.legacy_import.empty_value_markers import is_no_date
 from services.cases.legacy_import.export_reader import FileIssue, Row
 from services.cases.legacy_import.item_matching import ItemMatcher
-from services.cases.legacy_import.placeholders import is_no_date
 from services.cases.legacy_import.tables import (
     ANSWER,
     ASSIGNEE,

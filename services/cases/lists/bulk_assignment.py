@@ -8,7 +8,7 @@ from typing import Any, Final
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import store
 from services.cases.case_number import is_case_number
-from services.cases.casework import staff, staff_notifications
+from services.cases.casework import assignable_officers, staff_notifications
 from services.cases.lists import officers, worklist
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
@@ -39,7 +39,7 @@ def assign_cases(
     """
     worklist.require_officer(tx.actor)
     colleagues = _read_colleagues(to)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     officers.require_officers(tx, colleagues)
     next_cursor = None
     if cases is None:
@@ -47,7 +47,7 @@ def assign_cases(
         versions: dict[str, Versions] = dict.fromkeys(numbers, ANY_VERSION)
     else:
         versions = _read_cases(cases)
-    takers = staff.list_takers(tx, versions, colleagues)
+    takers = assignable_officers.list_takers(tx, versions, colleagues)
     given: dict[str, list[Change]] = {each: [] for each in colleagues}
     left = []
     for number, read in versions.items():
@@ -74,7 +74,7 @@ def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: 
     be assigned."""
     change = change_by(tx, case, "assign", Details(to=taker), read)
     if change is not None:
-        change = staff.with_system(change) if is_system else change
+        change = assignable_officers.with_system(change) if is_system else change
         store.save_change(tx.session, change)
     return change
 

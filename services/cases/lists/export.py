@@ -12,7 +12,7 @@ from typing import Any, Final
 from chassis.util.pagination import decode, encode, page
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.catalogue.model import Catalogue
 from services.cases.lists import filters, queries, store
 from services.cases.lists.decision_times import times_of_decisions
@@ -77,7 +77,7 @@ def _filters_and_scope(tx: Transaction, params: Mapping[str, Any] | None) -> tup
     if tx.actor.act is not None or tx.actor.mandate is not None:
         raise NotPermitted("export_cases")
     if tx.actor.has_role(states.OFFICER) and tx.actor.department:
-        staff.remember(tx)
+        assignable_officers.remember(tx)
         return list_filters, queries.scope_of(tx.actor, list_filters)
     if tx.actor.has_role(OPERATOR):
         queries.require_order(list_filters, {})

@@ -16,7 +16,7 @@ from chassis.domain.region_filter import in_area
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_number import is_case_number
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
@@ -73,7 +73,7 @@ def take_next_work(tx: Transaction, after: str, is_first: bool = False) -> str |
 
     The officer's previous reservation ends.
     """
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     return _find_with_wraparound(tx, after, is_first, _take)
 
 

@@ -11,7 +11,7 @@ from chassis.db.database import Session
 from contracts import typed
 from services.cases.progress.codes import ProgressKeys
 from services.cases.references import store as references
-from services.cases.results import printed_numbers
+from services.cases.results import number_blind_index
 from services.cases.transaction import Transaction
 
 MAX_MATCHES: Final = 200
@@ -49,6 +49,6 @@ def find_cases(tx: Transaction, keys: ProgressKeys | None, query: str, departmen
     The caller must check who may see them.
     """
     opened = [each.number for each in (keys.decode_code(query) if keys else ())]
-    printed = printed_numbers.find_cases(tx, query)
+    printed = number_blind_index.find_cases(tx, query)
     known = references.find_cases(tx.session, query)
     return [*opened, *printed, *known, *find_ending(tx.session, query, None, department)]

@@ -10,7 +10,7 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
-from services.cases.casework.staff import ACTIVE_WITHIN
+from services.cases.casework.assignable_officers import ACTIVE_WITHIN
 from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.views import time_view

@@ -17,14 +17,14 @@ from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
 from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.casework.tokenizer import tokenize
 from services.cases.joint import queries as joint
-from services.cases.lists import filters, number_search, partners, store
+from services.cases.lists import filters, number_search, partner_case_status, store
 from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope, SearchMatches
 from services.cases.references import store as references
-from services.cases.results import photos, printed_numbers
+from services.cases.results import number_blind_index, photos
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
 from services.cases.views import case_view
@@ -52,14 +52,14 @@ def list_cases(
     size = require_limit(limit)
     list_filters = filters.read(asked)
     if tx.actor.is_partner:
-        return partners.list_filed(tx, list_filters.reference)
+        return partner_case_status.list_filed(tx, list_filters.reference)
     if tx.actor.is_case_system and list_filters.assigned == "me" and list_filters.handler is None:
         # a system also has cases that other departments have passed to its own
         list_filters = replace(list_filters, handler=tx.actor.department)
     after = decode(cursor, is_date_and_number if list_filters.sort == LIMIT else is_case_number)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     if roles.is_staff(tx.actor):
-        staff.save_name(tx, name)
+        assignable_officers.save_name(tx, name)
     scope = scope_of(tx.actor, list_filters)
     found = find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
     rows = store.list_cases(tx.session, scope, list_filters, found, after, size + 1)
@@ -68,7 +68,7 @@ def list_cases(
     joint_views = joint.brief_views(tx, rows[:size])
     is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
     named = list_named(tx, [case.number for case in rows[:size]]) if "applicant" in scope.columns else {}
-    names = staff.names_of(tx, (case.assignee for case in rows))
+    names = assignable_officers.names_of(tx, (case.assignee for case in rows))
     photo_states = photos.list_states(tx, rows[:size]) if tx.actor.is_case_system else {}
 
     def view(case: Case) -> CaseRow:
@@ -77,7 +77,7 @@ def list_cases(
             shown["named"] = named[case.number]
         if case.number in photo_states:
             shown["photo"] = photo_states[case.number]
-        return {**shown, **staff.assigned_view(case, tx.actor, names)} if is_for_staff else shown
+        return {**shown, **assignable_officers.assigned_view(case, tx.actor, names)} if is_for_staff else shown
 
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
     return {"items": listed["items"], "next": listed["next"]}
@@ -146,7 +146,7 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
     if list_filters.q is None:
         return None
     ending = number_search.find_ending(tx.session, list_filters.q, scope.columns.get("applicant"), scope.department)
-    printed = printed_numbers.find_cases(tx, list_filters.written or list_filters.q) if with_notes else ()
+    printed = number_blind_index.find_cases(tx, list_filters.written or list_filters.q) if with_notes else ()
     theirs = (*references.find_cases(tx.session, list_filters.written or list_filters.q), *printed, *ending)
     digits = typed.digits(list_filters.q)
     if _NUMBER_BEGINS.fullmatch(digits):

@@ -17,11 +17,11 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
 from services.cases import validation
-from services.cases.casework import staff, staff_departure
+from services.cases.casework import assignable_officers, staff_departure
 from services.cases.consultations import queries as consultations
 from services.cases.consultations.store import FOR_ME
 from services.cases.declarations.queries import list_to_check
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
 from services.cases.lists.filters import LIMIT, TURN, Filters
@@ -30,7 +30,7 @@ from services.cases.lists.store import Scope
 from services.cases.second_officer_confirmation.queries import list_waiting
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
-from services.cases.workflow import request_delivery, states
+from services.cases.workflow import states, undelivered_request_hold
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
 from services.cases.workflow.states import SUPERVISOR
@@ -88,13 +88,13 @@ _COUNT: Final = Prepared(
     ),
 )
 _PAGE_EXTRAS: Final = CombinedQuery(
-    "beside_worklist", counts=_COUNT, officers=officers.LIST, papers=outstanding.PROVIDED_DOCUMENTS
+    "beside_worklist", counts=_COUNT, officers=officers.LIST, papers=outstanding_requests.PROVIDED_DOCUMENTS
 )
 _PAGE_EXTRAS_FOR_SUPERVISORS: Final = CombinedQuery(
     "beside_supervisors_worklist",
     counts=_COUNT,
     officers=officers.WITH_STATISTICS,
-    papers=outstanding.PROVIDED_DOCUMENTS,
+    papers=outstanding_requests.PROVIDED_DOCUMENTS,
 )
 """What a page shows beside its list: how many cases are in the others, the colleagues, and which documents the
 applicants of the listed cases have provided."""
@@ -127,8 +127,8 @@ def list_work(
     """
     require_officer(tx.actor)
     _require_filter(shown)
-    staff.remember(tx)
-    staff.save_name(tx, name, username)
+    assignable_officers.remember(tx)
+    assignable_officers.save_name(tx, name, username)
     staff_departure.release_own_cases(tx)
     if shown not in NOT_OPEN:
         return _list_open(tx, _filters_for(tx, shown or ALL, assigned), cursor, limit)
@@ -147,7 +147,7 @@ def _load_extras(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[d
     statement = _PAGE_EXTRAS_FOR_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _PAGE_EXTRAS
     limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
     me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
-    values = {**me, **limits, **officers.values_of(tx), **outstanding.values_of(listed)}
+    values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed)}
     return statement.execute(tx.session, values)
 
 
@@ -188,9 +188,9 @@ def _require_filter(shown: object) -> None:
 def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit: int | None) -> dict[str, Any]:
     size, after = require_limit(limit), decode(cursor, is_date_and_number)
     rows = store.list_cases(tx.session, _scope(tx), list_filters, None, after, size + 1)
-    names = staff.names_of(tx, (case.assignee for case in rows))
+    names = assignable_officers.names_of(tx, (case.assignee for case in rows))
     found = _load_extras(tx, rows[:size])
-    lacking = outstanding.lacking(tx, rows[:size], found["papers"])
+    lacking = outstanding_requests.lacking(tx, rows[:size], found["papers"])
     today = day_of(tx.now)
     # many cases of a list end on the same day
     days_until = cache(lambda region, day: count_days(tx.calendars.of(region), today, day))
@@ -198,11 +198,11 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     def view(case: Case) -> CaseRow:
         row: CaseRow = {
             **case_view(case, tx.catalogue),
-            **staff.assigned_view(case, tx.actor, names),
+            **assignable_officers.assigned_view(case, tx.actor, names),
             "lacking": len(lacking[case.number]),
             "working_days_left": _days_left(case, days_until),
         }
-        return row | {"needs_call": True} if request_delivery.is_held(case) else row
+        return row | {"needs_call": True} if undelivered_request_hold.is_held(case) else row
 
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)
     return listed | _extras_view(tx, found)

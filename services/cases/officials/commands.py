@@ -16,9 +16,9 @@ from services.cases import access_log, commands, store
 from services.cases.attachments import access as attachment_access
 from services.cases.attachments import commands as attachments
 from services.cases.attachments import store as attachment_store
-from services.cases.case_changes import require_case
 from services.cases.casework import idempotency, notes
-from services.cases.officials.delegation import in_name_of
+from services.cases.locking_and_history import require_case
+from services.cases.officials.acting_as_officer import in_name_of
 from services.cases.results import commands as results
 from services.cases.second_officer import store as requests
 from services.cases.second_officer.domain import REOPEN, REVOKE, Request

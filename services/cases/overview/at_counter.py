@@ -8,7 +8,7 @@ from typing import Any, Final
 from services.cases import store as case_store
 from services.cases.attachments.domain import printed_in
 from services.cases.catalogue.model import ServiceItem
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.duplicate_claims.queries import find_repeated
 from services.cases.overview import store
 from services.cases.overview.queries import begun, limits_of, whose_of
@@ -18,7 +18,7 @@ from services.cases.transaction import Transaction
 from services.cases.views import due_view, promise_view
 from services.cases.workflow import permissions, roles, states
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import requests_in
+from services.cases.workflow.correction_history import requests_in
 
 ACCEPT: Final = "accept"
 TAKE: Final = "take"
@@ -103,7 +103,7 @@ def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
     to_check = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]
-    lacking = outstanding.list_lacking(tx, to_check)
+    lacking = outstanding_requests.list_lacking(tx, to_check)
     to_accept = [case for case in cases if _may(tx, case, items[case.number], "accept")]
     repeated = find_repeated(tx, to_accept)
     for case in cases:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.domain.case_responses import CaseView
-from services.cases.casework.version_conflicts import last_readable
+from services.cases.casework.staff_version_conflicts import last_readable
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles

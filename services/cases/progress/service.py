@@ -12,7 +12,7 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from contracts.errors import ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.progress import commands, encounters, queries
+from services.cases.progress import commands, queries, rateable_encounters
 from services.cases.progress.codes import ProgressKeys
 from services.cases.transaction import Transaction
 
@@ -38,13 +38,13 @@ class ProgressEntrypoints(CasesBase):
             raise found
         return found
 
-    get_encounters = rpc_in_transaction(encounters.get_encounters)
+    get_encounters = rpc_in_transaction(rateable_encounters.get_encounters)
 
     @rpc
     def get_encounters_by_code(self, number: str, code: str) -> dict[str, Any]:
         keys = self._progress_keys()
         with self.transaction() as tx:
-            found = encounters.look_up_encounters(tx, keys, number, code)
+            found = rateable_encounters.look_up_encounters(tx, keys, number, code)
         if isinstance(found, ServiceError):
             raise found
         return found

@@ -30,7 +30,7 @@ from services.cases.casework.staff_names import DISAMBIGUATED_NAME
 from services.cases.progress.codes import Access
 from services.cases.store import case_history, cases, metadata
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import REQUESTS
+from services.cases.workflow.correction_history import REQUESTS
 
 progress_access = Table(
     "progress_access",

@@ -15,7 +15,7 @@ from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import ServiceItem
 from services.cases.views import time_view
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import REQUESTS
+from services.cases.workflow.correction_history import REQUESTS
 from services.cases.workflow.states import AWAITING, ENDED
 
 MAX_ENTRIES: Final = 100

@@ -7,8 +7,8 @@ import uuid
 from datetime import date, datetime, timedelta
 from typing import Final
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from contracts.actors import SYSTEM
@@ -18,7 +18,7 @@ from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import store as attachments
 from services.cases.catalogue.model import ServiceItem
-from services.cases.documents import outstanding
+from services.cases.documents import outstanding_requests
 from services.cases.reminders import store
 from services.cases.results import store as results
 from services.cases.results.domain import VALID, renewable_from
@@ -77,7 +77,7 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
     # replicas of the previous release read `since`
     data = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
     key = f"{applicant.subject} {offered.code} {day}"
-    scheduled_events.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, data)
+    job_scheduler.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, data)
 
 
 def remind_to_apply(tx: Transaction, due: Due) -> None:
@@ -127,7 +127,7 @@ def remind_of_unsent(tx: Transaction, due: Due) -> None:
         return
     item = tx.item(case.item, case.item_version)
     has_unsent = attachments.has_unsent(tx.session, case.number)
-    if has_unsent and not outstanding.answer_errors(tx.session, case.number, item, None, ()):
+    if has_unsent and not outstanding_requests.answer_errors(tx.session, case.number, item, None, ()):
         _notify(tx, AnswerDue, case, case.answer_by)
 
 
@@ -163,7 +163,7 @@ def _schedule_at(tx: Transaction, name: str, key: str, day: date) -> None:
     """Schedule a reminder. If its time is over already, it is not needed: the person has just been notified."""
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
-        scheduled_events.at(tx.session, moment, name, key, {})
+        job_scheduler.at(tx.session, moment, name, key, {})
 
 
 def _notify(tx: Transaction, event: type[ReminderEvent], case: Case, until: date | None = None) -> None:

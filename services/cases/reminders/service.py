@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
 from services.cases.attachments import domain as attachments
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.casework import awaited_steps
+from services.cases.casework import applicant_step_reminders
 from services.cases.reminders import commands
 from services.cases.results.issuance import RENEWAL
 
@@ -27,9 +27,9 @@ class ReminderEntrypoints(CasesBase):
     def on_appointment_near(self, session: Session, due: Due) -> None:
         commands.remind_of_appointment(self.within(session), due)
 
-    @on_due(awaited_steps.STEP)
+    @on_due(applicant_step_reminders.STEP)
     def on_step_due(self, session: Session, due: Due) -> None:
-        awaited_steps.notify(self.within(session), due)
+        applicant_step_reminders.notify(self.within(session), due)
 
     @on_due(attachments.UNSENT)
     def on_unsent_due(self, session: Session, due: Due) -> None:

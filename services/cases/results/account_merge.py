@@ -4,7 +4,7 @@ about the same subject."""
 from __future__ import annotations
 
 from services.cases.results import domain, store
-from services.cases.results.succession import HeldCertificate
+from services.cases.results.certificate_replacement_rules import HeldCertificate
 from services.cases.transaction import Transaction
 
 

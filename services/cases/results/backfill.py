@@ -15,7 +15,7 @@ from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import UNIQUE, granted_in
 from services.cases.encryption import Ciphers
-from services.cases.results import domain, printed_numbers, store, uniqueness
+from services.cases.results import domain, number_blind_index, store, uniqueness
 from services.cases.results.domain import Content, Result
 from services.cases.transaction import Transaction, TransactionFactory
 
@@ -100,12 +100,12 @@ def _backfill_batch(tx: Transaction) -> int:
         return 0
     found = list(store.load_by_id(tx.session, tx.ciphers.results, ids).values())
     hashes = {
-        result.id: printed_numbers.hashes_of(
+        result.id: number_blind_index.hashes_of(
             tx.item(result.item, result.item_version), content.fields, tx.ciphers.answers
         )
         for result, content in found
     }
-    printed_numbers.save(tx.session, hashes)
+    number_blind_index.save(tx.session, hashes)
     tx.session.execute(_RECORD_FROM_HISTORY, {"ids": ids, "skipped": SKIPPED, "untrue": UNTRUE, "now": tx.now})
     _record_duplicates(tx, found)
     return len(ids)
@@ -152,14 +152,14 @@ def _duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Ite
         for result, content in valid
     }
     by_key: dict[str, list[tuple[Result, Content]]] = {}
-    for other in printed_numbers.list_same(tx, [value for each in unique.values() for value in each.values()]):
+    for other in number_blind_index.list_same(tx, [value for each in unique.values() for value in each.values()]):
         if other[0].status == domain.VALID:
-            for key in {printed_numbers.key_of(value) for value in other[1].fields.values()}:
+            for key in {number_blind_index.key_of(value) for value in other[1].fields.values()}:
                 by_key.setdefault(key, []).append(other)
     for result, content in valid:
         for name, value in unique[result.id].items():
             # one pair for each, so that no result is left without a partner when another pair has been corrected
-            for other in by_key.get(printed_numbers.key_of(value), ()):
+            for other in by_key.get(number_blind_index.key_of(value), ()):
                 if duplicate := uniqueness.find_duplicate(tx, result, content.fields, name, [other]):
                     newer, older = sorted((result, duplicate), key=lambda each: (each.issued_at, each.id), reverse=True)
                     yield newer.id, older.id
@@ -179,6 +179,6 @@ def rehash(database: Database, catalogue: Catalogue, ciphers: Ciphers) -> int:
             with database.transaction() as session:
                 item = VERSIONS.get(session, catalogue, result.item, result.item_version)
                 if not content.is_lost:
-                    hashes = printed_numbers.hashes_of(item, content.fields, ciphers.answers)
-                    printed_numbers.save(session, {result.id: hashes})
+                    hashes = number_blind_index.hashes_of(item, content.fields, ciphers.answers)
+                    number_blind_index.save(session, {result.id: hashes})
         after, count = rows[-1][0], count + len(found)

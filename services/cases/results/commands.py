@@ -14,11 +14,11 @@ from contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases import access_log, validation
 from services.cases import store as cases
 from services.cases.attachments.views import to_check_view
-from services.cases.case_changes import add_history_entry
 from services.cases.case_number import filing_day
-from services.cases.casework import idempotency, version_conflicts
+from services.cases.casework import idempotency, staff_version_conflicts
 from services.cases.casework.staff_notifications import notify_lost_basis
 from services.cases.catalogue.model import LANGUAGES, ServiceItem
+from services.cases.locking_and_history import add_history_entry
 from services.cases.results import domain, issuance, official_seals, store
 from services.cases.results.access import issuer_in, require_result
 from services.cases.results.domain import Result
@@ -143,7 +143,7 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
     is revoked by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
     `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result has ended for good, or `InvalidInput`.
     """
-    with version_conflicts.reporting_changes(tx, versions):
+    with staff_version_conflicts.reporting_changes(tx, versions):
         case, result, explanation = require_revocable(tx, number, reason, note, versions)
     require_second_officer(tx, case, REVOKE, is_mistake=reason == domain.ERROR)
     end_request(tx, case, (REVOKE,))
@@ -165,7 +165,7 @@ def require_revocable(
     if not roles.is_competent(tx.actor, case):
         raise NotPermitted("revoke_result")
     if versions is not None:
-        require_version(case, REOPEN, version_conflicts.versions_read(tx, case, versions))
+        require_version(case, REOPEN, staff_version_conflicts.versions_read(tx, case, versions))
     explanation = validation.require_text(note, "/note", validation.MAX_NOTE)
     errors = [] if explanation else [Fault(pointer="/note", rule="required", value=True)]
     if reason not in domain.REVOCATION_REASONS:

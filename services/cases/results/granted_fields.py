@@ -13,7 +13,7 @@ from services.cases import validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
-from services.cases.results import amounts
+from services.cases.results import money_format
 from services.cases.results.photos import photo_errors
 from services.cases.transaction import Transaction
 from services.cases.workflow.action_context import Details
@@ -43,7 +43,8 @@ def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Det
         raise InvalidInput(errors)
     fields = granted_in(item.description)
     return {
-        name: amounts.normalized(fields[name], value) if name in fields else value for name, value in granted.items()
+        name: money_format.normalized(fields[name], value) if name in fields else value
+        for name, value in granted.items()
     }
 
 
@@ -62,9 +63,9 @@ def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Map
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
     form = cases.load_form(tx.session, case.number) if limits else {}
     for name, answer in limits.items():
-        value, limit = amounts.number_in(granted[name]), amounts.number_in(form.get(answer))
+        value, limit = money_format.number_in(granted[name]), money_format.number_in(form.get(answer))
         if limit is not None and (value is None or value > limit):
-            shown = amounts.normalized(granted_in(item.description)[name], str(limit))
+            shown = money_format.normalized(granted_in(item.description)[name], str(limit))
             yield Fault(pointer=f"{POINTER}/{name}", rule=AT_MOST, value=shown)
 
 

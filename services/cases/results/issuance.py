@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from chassis.util import readable_codes
@@ -19,9 +19,9 @@ from services.cases import validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
-from services.cases.results import domain, numbering, official_seals, store, succession
+from services.cases.results import certificate_replacement_rules, domain, numbering, official_seals, store
+from services.cases.results.certificate_replacement_rules import HeldCertificate
 from services.cases.results.domain import Content, Result
-from services.cases.results.succession import HeldCertificate
 from services.cases.second_officer.requirement import may_displace
 from services.cases.transaction import Transaction
 from services.cases.workflow import renewal
@@ -168,7 +168,7 @@ def _insert_as_successor(
     same = [each for each in held if domain.is_renewed(each.content.fields, content.fields, declared["replaces_by"])]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     order = (since, result.number, result.serial)
-    later = succession.newer_than(same, order, result.issued_on)
+    later = certificate_replacement_rules.newer_than(same, order, result.issued_on)
     if later is not None and decision_input.newer == renewal.ASK:
         raise InvalidInput([Fault(pointer="/newer", rule="choose", value=later.result.number)])
     stays = later is not None and decision_input.newer != renewal.REPLACE
@@ -177,7 +177,12 @@ def _insert_as_successor(
     valid = [each for each in same if each.result.status == domain.VALID]
     previous = [
         *valid,
-        *(one for each in valid for one in succession.predecessors(held, each.result.id) if one.is_restorable),
+        *(
+            one
+            for each in valid
+            for one in certificate_replacement_rules.predecessors(held, each.result.id)
+            if one.is_restorable
+        ),
     ]
     previous = [each for each in previous if each.result.number != case.number and (each.order < order or not stays)]
     if VALID_UNTIL not in decision_input.granted:
@@ -203,7 +208,7 @@ def _require_may_shorten(
 ) -> None:
     """Raise `InvalidInput` if the granted last day takes days from a valid certificate, and the officer may not do that
     alone, or has to be asked first."""
-    until = succession.latest([result.valid_until, *(each.result.valid_until for each in valid)])
+    until = certificate_replacement_rules.latest([result.valid_until, *(each.result.valid_until for each in valid)])
     if until == result.valid_until:
         return
     value = until.isoformat() if until else None
@@ -234,7 +239,9 @@ def _last_day(
         )
         renewed = last.result.valid_until if begins is not None and begins <= result.issued_on else None
     own = [each for each in held if each.result.number == case.number]
-    return succession.last_day_after(result.issued_on, declared.get("valid_months"), [*previous, *own], renewed)
+    return certificate_replacement_rules.last_day_after(
+        result.issued_on, declared.get("valid_months"), [*previous, *own], renewed
+    )
 
 
 def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revocation:
@@ -252,7 +259,7 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
     keeps_day, today = VALID_UNTIL in granted_in(item.description), filing_day(tx.now)
-    successor = succession.find_restored(held, revoked, today, keeps_day=keeps_day)
+    successor = certificate_replacement_rules.find_restored(held, revoked, today, keeps_day=keeps_day)
     if successor is None:
         return Revocation(was_valid=True)
     store.restore(tx.session, successor, instead_of=revoked)
@@ -272,4 +279,4 @@ def plan_reminder(tx: Transaction, result: Result, item: ServiceItem, *, is_rest
         day = max(day, day_of(tx.now) + timedelta(days=1))
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
-        scheduled_events.at(tx.session, moment, RENEWAL, result.number, {})
+        job_scheduler.at(tx.session, moment, RENEWAL, result.number, {})

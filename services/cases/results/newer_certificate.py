@@ -8,7 +8,7 @@ from contracts import access
 from services.cases import access_log
 from services.cases import store as cases
 from services.cases.case_number import filing_day, is_case_number
-from services.cases.results import domain, store, succession
+from services.cases.results import certificate_replacement_rules, domain, store
 from services.cases.second_officer.requirement import may_displace
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
@@ -34,7 +34,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     same = [each for each in held if domain.is_renewed(each.content.fields, own_fields, declared["replaces_by"])]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
-    later = succession.newer_than(same, (since, case.number, 0), filing_day(tx.now))
+    later = certificate_replacement_rules.newer_than(same, (since, case.number, 0), filing_day(tx.now))
     other = cases.load_case(tx.session, later.result.number) if later else None
     if later is None or other is None or not roles.roles_of(tx.actor, other):
         return None

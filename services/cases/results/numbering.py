@@ -19,7 +19,7 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
 from services.cases.references import store as references
 from services.cases.references.store import Reference
-from services.cases.results import domain, printed_numbers, store, uniqueness
+from services.cases.results import domain, number_blind_index, store, uniqueness
 from services.cases.results.domain import Result
 from services.cases.results.granted_fields import POINTER
 from services.cases.transaction import Transaction
@@ -99,8 +99,8 @@ def index_numbers(tx: Transaction, item: ServiceItem, result: Result, stated: Ma
     added = [Reference(references.CERTIFICATE, str(stated[name]), result.number) for name in names]
     # a renewal may keep a number, which then stays the reference of the first case
     references.add(tx.session, added, tx.now)
-    if hashes := printed_numbers.hashes_of(item, stated, tx.ciphers.answers):
-        printed_numbers.save(tx.session, {result.id: hashes})
+    if hashes := number_blind_index.hashes_of(item, stated, tx.ciphers.answers):
+        number_blind_index.save(tx.session, {result.id: hashes})
 
 
 def _previous_fields(tx: Transaction, number: str) -> dict[str, Any]:

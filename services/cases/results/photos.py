@@ -12,7 +12,7 @@ from sqlalchemy import text
 from contracts.errors import ActionNotAllowed, Fault, NotPermitted
 from contracts.events import CasePhotoRequested
 from contracts.files import MEDIA_TYPES, PICTURES
-from services.cases import case_changes
+from services.cases import locking_and_history
 from services.cases import store as cases
 from services.cases.attachments import domain as files
 from services.cases.attachments import store
@@ -73,7 +73,7 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     cannot lapse over it. A second press on the same day changes nothing. Raise `NotFound`, `NotPermitted`, or
     `ActionNotAllowed` if the photo is there or not needed.
     """
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(ASK)
@@ -84,7 +84,9 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     history = cases.load_history(tx.session, case.number)
     if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - REQUEST_INTERVAL for entry in history):
         role = next(part for part in roles.roles_of(tx.actor, case) if part in states.STAFF)
-        case_changes.add_history_entry(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
+        locking_and_history.add_history_entry(
+            tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document
+        )
 
 
 def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment | None:

@@ -14,8 +14,8 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.util import readable_codes
+from services.cases.results.certificate_replacement_rules import HeldCertificate
 from services.cases.results.domain import LOST, Content, Result
-from services.cases.results.succession import HeldCertificate
 
 MAX_PER_TYPE: Final = 200
 

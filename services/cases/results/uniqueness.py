@@ -12,10 +12,10 @@ from sqlalchemy import text
 
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
-from services.cases.results import domain, printed_numbers
+from services.cases.results import domain, number_blind_index
 from services.cases.results.domain import Content, Result
 from services.cases.results.granted_fields import restrictions
-from services.cases.results.printed_numbers import key_of
+from services.cases.results.number_blind_index import key_of
 from services.cases.transaction import Transaction
 from services.cases.workflow import renewal
 
@@ -39,7 +39,7 @@ def lock_and_list(tx: Transaction, numbers: Collection[object]) -> list[tuple[Re
     """Lock these numbers until the end of the transaction, and list the results that may have one of them."""
     # always in the same order, so that two decisions cannot deadlock
     tx.session.execute(_LOCK, {"keys": sorted(map(key_of, numbers))})
-    return printed_numbers.list_same(tx, numbers)
+    return number_blind_index.list_same(tx, numbers)
 
 
 def find_duplicate(

@@ -10,9 +10,9 @@ from typing import Any, Final
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
 from services.cases.cross_region.contacts import contacts_of_case
-from services.cases.cross_region.issuers import Issuer
-from services.cases.cross_region.places import Places
-from services.cases.results import amounts, domain, identity_cards
+from services.cases.cross_region.issuing_authority import Issuer
+from services.cases.cross_region.office_directory import Places
+from services.cases.results import domain, identity_document_labels, money_format
 from services.cases.results.domain import Content, Result
 from services.cases.views import time_view
 from services.cases.workflow.case import Case
@@ -82,9 +82,9 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
         {
             "name": name,
             "title": label_of(item.description, name),
-            "value": amounts.normalized(known[name], value),
+            "value": money_format.normalized(known[name], value),
             "format": known[name].get("format"),
-            "labels": identity_cards.labels_of(name, known, content.fields),
+            "labels": identity_document_labels.labels_of(name, known, content.fields),
         }
         for name, value in content.fields.items()
         if name in known and (known[name].get(PUBLIC) or not is_public)

@@ -7,8 +7,8 @@ import uuid
 from dataclasses import replace
 
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from services.cases import case_changes, validation
-from services.cases.casework.version_conflicts import reporting_changes, versions_read
+from services.cases import locking_and_history, validation
+from services.cases.casework.staff_version_conflicts import reporting_changes, versions_read
 from services.cases.commands import act_on_case
 from services.cases.declarations import verification
 from services.cases.results import commands as results
@@ -37,7 +37,7 @@ def ask(
     """
     if act not in ACTIONS:
         raise InvalidInput([Fault(pointer="/act", rule="enum", value=list(ACTIONS))])
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     with reporting_changes(tx, versions):
         note_text = _require_possible(tx, case, str(act), reason, note, versions_read(tx, case, versions))
@@ -71,7 +71,7 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
     `versions` are those of the case that the officer has read. Only another officer of the department that decides may
     confirm. Raise `NotFound`, `NotPermitted`, `CaseChanged`, or `ActionNotAllowed` if this request is no longer open.
     """
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     if not roles.is_competent(tx.actor, case):
         raise NotPermitted(CONFIRM)
@@ -93,7 +93,7 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
 
 def end(tx: Transaction, number: str, request_id: object) -> None:
     """Withdraw one's own request, or decline a colleague's."""
-    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
     request = _require_waiting(tx, case, request_id, END)
     if request.asked_by != tx.actor.hand and not roles.is_competent(tx.actor, case):

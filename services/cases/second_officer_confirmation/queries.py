@@ -11,7 +11,7 @@ from chassis.util.pagination import decode_timestamp, page, require_limit
 from contracts.errors import NotPermitted
 from contracts.regions import area_of
 from services.cases.case_number import is_case_number
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.second_officer import store
 from services.cases.second_officer.domain import REOPEN, UNTRUE, Request
 from services.cases.second_officer.requirement import needs_second_officer
@@ -71,7 +71,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     rows = store.list_waiting(
         tx.session, tx.actor.department or "", area_of(tx.actor), decode_timestamp(cursor, is_case_number), size + 1
     )
-    names = staff.names_of(tx, (request.asked_by for request, _ in rows))
+    names = assignable_officers.names_of(tx, (request.asked_by for request, _ in rows))
     return page(
         rows,
         size,

@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.second_officer_confirmation import commands, queries
 
 
@@ -28,8 +28,8 @@ class SecondOfficerEntrypoints(CasesBase):
         `name` is the officer's, because the colleague reads who asks.
         """
         with self.transaction() as tx:
-            staff.remember(tx)
-            staff.save_name(tx, name)
+            assignable_officers.remember(tx)
+            assignable_officers.save_name(tx, name)
             return {"id": commands.ask(tx, number, act, reason=reason, note=note, versions=versions)}
 
     confirm_for_colleague = rpc_in_transaction(commands.confirm)

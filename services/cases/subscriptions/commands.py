@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.messaging import queue_requests, replays
+from chassis.messaging import queue_repair_requests, replays
 from contracts.actors import Actor
 from contracts.errors import (
     AgreementNeeded,
@@ -218,7 +218,7 @@ def settle_dead_letters(tx: Transaction, name: str, action: str, events: Sequenc
         raise SubscriptionEnded(name)
     if queue_state.has_open_dead_letter_request(tx.session, subscription.queue.name):
         raise DeadLettersInHand(name)
-    request = queue_requests.settle(tx.session, subscription.queue, action, events)
+    request = queue_repair_requests.settle(tx.session, subscription.queue, action, events)
     return dead_letter_request_view(queries.require_dead_letter_request(tx.session, subscription, request))
 
 

@@ -20,7 +20,7 @@ from contracts.events import (
 )
 from services.cases import store
 from services.cases.attachments import store as attachments
-from services.cases.casework import deadline_timers, staff
+from services.cases.casework import assignable_officers, deadline_timers
 from services.cases.reminders import commands as reminders
 from services.cases.results import store as results
 from services.cases.transaction import Transaction
@@ -43,7 +43,7 @@ def undo_entry(tx: Transaction, number: str, sequence: int) -> CaseView:
     parts = [part for part in roles.roles_of(tx.actor, case) if part in states.STAFF]
     if not parts or not roles.is_staff(tx.actor):
         raise NotPermitted(UNDO)
-    staff.remember(tx)
+    assignable_officers.remember(tx)
     history = store.load_history(tx.session, number)
     entry = find_undoable(case, history, tx.actor)
     if entry is None or entry.sequence != sequence:

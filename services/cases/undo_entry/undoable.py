@@ -14,7 +14,7 @@ from contracts.clock_entries import BY_CLOCK
 from contracts.events import CaseAssigned, CaseCorrected, CaseDelivered, CaseReleased, CaseSupplied
 from services.cases.workflow import roles
 from services.cases.workflow.case import Case
-from services.cases.workflow.correction_requests import Request, requests_in
+from services.cases.workflow.correction_history import Request, requests_in
 from services.cases.workflow.states import CLERK, CLOSED, OFFICER, RUNNING, STAFF
 
 UNDO: Final = "undo"

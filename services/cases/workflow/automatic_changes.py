@@ -11,7 +11,7 @@ from datetime import datetime
 from chassis.domain.working_days import WEEKDAYS, Calendar, day_of
 from contracts.actors import SYSTEM
 from contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
-from services.cases.workflow import deadlines, request_delivery
+from services.cases.workflow import deadlines, undelivered_request_hold
 from services.cases.workflow.action_context import NO_DETAILS, ActionContext
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.deadlines import RULES, Rules
@@ -31,9 +31,15 @@ def pass_time(
     """Return the next change that is due by `now`, or None. Call it again for further changes."""
     lapses = deadlines.lapses_at(case)
     if lapses is not None and lapses <= now:
-        held = replace(case, reach=request_delivery.UNREACHED) if case.reach == request_delivery.PENDING else case
-        if request_delivery.is_held(held):
-            return deadlines_moved(case, replace(held, **request_delivery.restarted(case, calendar, rules, now)), now)
+        held = (
+            replace(case, reach=undelivered_request_hold.UNREACHED)
+            if case.reach == undelivered_request_hold.PENDING
+            else case
+        )
+        if undelivered_request_hold.is_held(held):
+            return deadlines_moved(
+                case, replace(held, **undelivered_request_hold.restarted(case, calendar, rules, now)), now
+            )
         procedure = (procedure or standard(case.department)).at(case.department)
         return change_of(ActionContext(case, SYSTEM, "lapse", now, None, NO_DETAILS, procedure, calendar, rules))
     stage = deadlines.stage_reached(case, calendar, rules, now)

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from contracts.actors import SYSTEM, Actor
-from services.cases.workflow import deadlines, request_delivery, states
+from services.cases.workflow import deadlines, states, undelivered_request_hold
 from services.cases.workflow.action_context import ActionContext
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.event_details import details_of, facts_of
@@ -70,7 +70,7 @@ def _provisionally_accepted(context: ActionContext, moved: Case) -> dict[str, An
     return (
         _accepted(context, moved)
         | _last_day(context, days)
-        | {"reach": request_delivery.INFORMED if is_present else None}
+        | {"reach": undelivered_request_hold.INFORMED if is_present else None}
     )
 
 

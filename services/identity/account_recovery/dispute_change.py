@@ -26,7 +26,7 @@ from services.identity.mandates import store as mandate_store
 from services.identity.otp.domain import CHANNEL_OF
 from services.identity.push_endpoints import store as endpoint_store
 from services.identity.security_notices import commands, disputes, store
-from services.identity.security_notices.notice_codes import require_notice
+from services.identity.security_notices.lookup_by_code import require_notice
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
 from services.identity.transaction import Call, Transaction

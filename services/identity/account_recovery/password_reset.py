@@ -25,7 +25,7 @@ from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
 from services.identity.security_notices import commands as notices
 from services.identity.security_notices import disputes
 from services.identity.security_notices import store as notice_store
-from services.identity.security_notices.notice_codes import require_notice
+from services.identity.security_notices.lookup_by_code import require_notice
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
 from services.identity.transaction import Call, Transaction

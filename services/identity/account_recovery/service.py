@@ -4,7 +4,7 @@ notice."""
 from __future__ import annotations
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
 from services.identity.account_recovery import assisted, dispute_change, ownership_proof, password_reset, waiting_period
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call

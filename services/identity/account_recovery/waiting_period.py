@@ -11,9 +11,9 @@ import uuid
 from collections.abc import Collection
 from datetime import timedelta
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts import security
 from services.identity.account_recovery import store
 from services.identity.account_recovery.domain import BY_STAFF, LINK_LIFETIME
@@ -58,7 +58,7 @@ def begin(
     expires_at = ready_at + LINK_LIFETIME
     recovery = Recovery(str(uuid.uuid4()), subject, way, loses_factors, now, ready_at, expires_at, locale)
     store.add(tx.session, recovery)
-    scheduled_events.at(tx.session, ready_at, READY, recovery.id, {})
+    job_scheduler.at(tx.session, ready_at, READY, recovery.id, {})
     notices.notify_change(tx, subject, security.RECOVERY_BEGUN)
     return recovery
 
@@ -113,6 +113,6 @@ def cancel_by_owner(tx: Transaction, subject: str) -> None:
 
 def end(session: Session, recovery: Recovery) -> bool:
     """Delete a recovery with its timer and its link. Return False if another transaction has already deleted it."""
-    scheduled_events.cancel(session, READY, recovery.id)
+    job_scheduler.cancel(session, READY, recovery.id)
     notice_store.end_links(session, recovery.id)
     return store.take(session, recovery.id) is not None

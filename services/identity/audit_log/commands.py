@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import fields
 from datetime import timedelta
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.db.database import Session
 from contracts.envelope import Envelope
 from contracts.events import DataViewed
@@ -28,7 +28,7 @@ _PARTS = tuple(field.name for field in fields(DataAccess))
 
 def deduplication_key(data_access: DataAccess) -> bytes:
     """Return the key under which the table `recently` remembers that the access log has an entry like this."""
-    return deduplication.key_of("look", *(getattr(data_access, part) or "" for part in _PARTS))
+    return cooldown_keys.key_of("look", *(getattr(data_access, part) or "" for part in _PARTS))
 
 
 def record_access(tx: Transaction, data_access: DataAccess) -> None:
@@ -41,7 +41,7 @@ def record_accesses(
     """Add an entry to the access log for each of these data accesses. If the log got the same entry within the time
     `window`, it gets no second one."""
     by_key = {deduplication_key(data_access): data_access for data_access in data_accesses}
-    claimed = deduplication.claim(tx.session, by_key, window, tx.now)
+    claimed = cooldown_keys.claim(tx.session, by_key, window, tx.now)
     store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, by_key[key]) for key in sorted(claimed)])
 
 

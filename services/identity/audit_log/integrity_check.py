@@ -12,7 +12,7 @@ from typing import Any
 
 from sqlalchemy import insert, select
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.audit_log import store
@@ -39,7 +39,7 @@ def check_daily(database: Database, cipher: Cipher, now: datetime) -> Report | N
             metrics.access_log_broken.set(0 if last.fault is None else 1)
             if now - last.checked_at < CHECK_INTERVAL:
                 return None
-        if not deduplication.claim(session, [deduplication.key_of("access-log-check")], CHECK_LEASE, now):
+        if not cooldown_keys.claim(session, [cooldown_keys.key_of("access-log-check")], CHECK_LEASE, now):
             return None
     report = verify(database, cipher)
     if report.problem is not None:

@@ -15,7 +15,7 @@ from webauthn import (
 from webauthn.helpers.exceptions import WebAuthnException
 from webauthn.helpers.structs import UserVerificationRequirement
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from contracts import security
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput, SignInRefused
@@ -91,8 +91,8 @@ def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, 
 
 def _notify_of_clone(tx: Transaction, row: _Proved) -> None:
     """Notify the owner that somebody has used a copy of their passkey. They are notified at most once a day."""
-    if deduplication.claim(
-        tx.session, [deduplication.key_of("passkey-copied", row.id)], _CLONE_NOTICE_INTERVAL, tx.now
+    if cooldown_keys.claim(
+        tx.session, [cooldown_keys.key_of("passkey-copied", row.id)], _CLONE_NOTICE_INTERVAL, tx.now
     ):
         notify_change(tx, row.subject, security.PASSKEY_COPIED)
 

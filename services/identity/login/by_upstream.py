@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from contracts import security
 from contracts.errors import SignInRefused
 from services.identity import metrics, password_hashing
@@ -74,8 +74,8 @@ def sign_in(
     Raise `SignInRefused` for a response that we have not encrypted, or that was used before.
     """
     response = encrypted_response.decrypt(tx.keys.cipher(encrypted_response.PURPOSE), encrypted, tx.now)
-    used = deduplication.key_of("upstream-answer", response.id) if response else b""
-    if response is None or not deduplication.claim(tx.session, [used], 2 * encrypted_response.LIFETIME, tx.now):
+    used = cooldown_keys.key_of("upstream-answer", response.id) if response else b""
+    if response is None or not cooldown_keys.claim(tx.session, [used], 2 * encrypted_response.LIFETIME, tx.now):
         raise SignInRefused
     is_too_old = max_age is not None and (tx.now - _proved_at(tx, response) + AGE_MARGIN).total_seconds() > max_age
     needs_proof = (needs_fresh or is_too_old) and not response.is_fresh
@@ -200,8 +200,8 @@ def _report_other_number(tx: Transaction, response: UpstreamResponse, subject: s
     log.error("%s names another ID number for a person than before, so nobody was signed in", response.upstream)
     metrics.upstream_sign_ins.labels(response.upstream, Refusal.OTHER_NUMBER).inc()
     # people try again. A notice each time would use up the text messages of the day, which codes need
-    notice_key = deduplication.key_of("upstream-refused", subject)
-    if deduplication.claim(tx.session, [notice_key], NOTIFY_INTERVAL, tx.now):
+    notice_key = cooldown_keys.key_of("upstream-refused", subject)
+    if cooldown_keys.claim(tx.session, [notice_key], NOTIFY_INTERVAL, tx.now):
         notify_change(tx, subject, security.UPSTREAM_REFUSED)
 
 

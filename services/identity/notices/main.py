@@ -15,10 +15,10 @@ from chassis.util import clock
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
 from services.identity.encryption import Cipher
-from services.identity.notices.gateway_requests import GatewayRequests
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.notices.settings import NoticeSettings
 from services.identity.notices.staff_sync_scheduler import run_staff_sync
+from services.identity.notices.upstream_and_registry_calls import GatewayRequests
 from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.signing_keys import load_keys
 from services.identity.oauth.tokens import Issuer

@@ -15,8 +15,8 @@ import httpx2
 
 from chassis.observability import dependency_health
 from services.identity import metrics
-from services.identity.notices import staff_directory_sync
-from services.identity.notices.staff_token_check import Calls
+from services.identity.notices import staff_sync_plan
+from services.identity.notices.staff_refresh_token_check import Calls
 from services.identity.staff.role_mapping_store import Office
 from services.identity.upstreams.base import NotSignedIn, UpstreamError
 from services.identity.upstreams.http_client import open_client
@@ -46,14 +46,14 @@ async def sync_offices(calls: Calls, due: list[Office]) -> None:
 async def _sync_office(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str:
     name, part = office.upstream, dependency_health.office(office.upstream)
     try:
-        upstream = await asyncio.to_thread(staff_directory_sync.open_upstream, calls(), name, http)
-        found = await staff_directory_sync.find(calls, name, upstream, office.rules, renews=True)
+        upstream = await asyncio.to_thread(staff_sync_plan.open_upstream, calls(), name, http)
+        found = await staff_sync_plan.find(calls, name, upstream, office.rules, renews=True)
     except NotSignedIn as error:
         return _fail(name, error)
     losing = found.needs_operator
     # a pause is never held back
     failed = await asyncio.to_thread(
-        staff_directory_sync.apply, calls, name, replace(found, changes=[]) if losing else found
+        staff_sync_plan.apply, calls, name, replace(found, changes=[]) if losing else found
     )
     if losing:
         log.error("%s people would lose their roles from %s, so no role was changed", losing, name)

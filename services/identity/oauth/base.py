@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 
-from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.rpc_delegation import RpcWith
 from services.identity.base import IdentityBase
 from services.identity.oauth.clients.rate_limits import ClientLimits
 from services.identity.oauth.pairwise_subjects import Subjects

@@ -28,7 +28,7 @@ from services.identity.counter_presence.identity_checks import checks_of, level_
 from services.identity.encryption import hash_secret
 from services.identity.mandates import store as mandates
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE_TOKEN
-from services.identity.oauth.access_tokens import LiveToken, find_live_token
+from services.identity.oauth.access_token_validation import LiveToken, find_live_token
 from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import ExchangedToken, IssuingProvider, issue_exchanged_token
 

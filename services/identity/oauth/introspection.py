@@ -14,7 +14,7 @@ from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc7662 import IntrospectionEndpoint as BaseEndpoint
 
 from services.identity.oauth import refresh_tokens
-from services.identity.oauth.access_tokens import find_live_token
+from services.identity.oauth.access_token_validation import find_live_token
 from services.identity.oauth.clients.client_authentication import ClientNotAuthentic
 from services.identity.oauth.http import ProviderRequest
 from services.identity.oauth.tokens import BEARER, DPOP

@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from services.identity.oauth import access_tokens
+from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
 from services.identity.oauth.endpoints import authorization, device_approval, end_session, router
@@ -26,7 +26,7 @@ class ProtocolEntrypoints(ProviderBase):
         with self._transaction() as tx:
             return router.dispatch(self._provider(tx), endpoint, request)
 
-    get_subject = rpc_with_provider(access_tokens.get_subject)
+    get_subject = rpc_with_provider(access_token_validation.get_subject)
 
     @rpc
     def use_proof(self, proof: str, expires_at: float) -> bool:

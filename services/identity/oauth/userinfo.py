@@ -13,7 +13,7 @@ from authlib.oauth2.rfc6750.errors import InsufficientScopeError, InvalidTokenEr
 from services.identity import store as identity_store
 from services.identity.clients.domain import Client
 from services.identity.oauth import dpop
-from services.identity.oauth.access_tokens import LiveToken, find_live_token
+from services.identity.oauth.access_token_validation import LiveToken, find_live_token
 from services.identity.oauth.claims import claims_of_scopes, values_of
 from services.identity.oauth.claims_request import ClaimsRequest
 from services.identity.oauth.disclosure_log import record_disclosure

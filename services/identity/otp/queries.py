@@ -10,7 +10,7 @@ from contracts.errors import Fault, InvalidInput
 from services.identity import store as identity_store
 from services.identity.encryption import DecryptionError
 from services.identity.identifiers import store as persons
-from services.identity.keys import CodeKeys
+from services.identity.key_derivation import CodeKeys
 from services.identity.otp import store
 from services.identity.otp.commands import require_sender
 from services.identity.otp.domain import ADDRESS_OF

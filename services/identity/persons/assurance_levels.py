@@ -23,10 +23,10 @@ from services.identity.counter_presence.store import is_served
 from services.identity.identifiers import lookup, store
 from services.identity.identifiers.domain import ID_NUMBER, mask, require_document
 from services.identity.persons import account_merge
-from services.identity.persons.contact_claims import notify_holder
+from services.identity.persons.contact_in_use_notices import notify_holder
+from services.identity.persons.encrypted_registry_requests import RegistryRequest
 from services.identity.persons.id_documents import name_errors
 from services.identity.persons.registry_client import Outcome, Registry
-from services.identity.persons.registry_requests import RegistryRequest
 from services.identity.persons.tables import registry_checks
 from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction

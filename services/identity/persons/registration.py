@@ -19,7 +19,7 @@ from services.identity.accounts.domain import LOCALES, Account, new_username
 from services.identity.encryption import Cipher, hash_secret, new_secret
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import DOCUMENTS, ID_NUMBER, PHONE, Particulars, normalize, normalize_all
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.otp.commands import begin_with_code, check_code, issue_code
 from services.identity.otp.domain import CHANNEL_OF, Recipient
 from services.identity.persons import registration_store

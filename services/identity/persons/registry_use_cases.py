@@ -7,8 +7,7 @@ from typing import Any
 
 from contracts.errors import NotPermitted, ServiceUnavailable
 from services.identity.persons import assurance_levels, counter_registration
-from services.identity.persons.id_documents import Card
-from services.identity.persons.registry_requests import (
+from services.identity.persons.encrypted_registry_requests import (
     RegistryAccess,
     RegistryRequest,
     RoundTrip,
@@ -16,6 +15,7 @@ from services.identity.persons.registry_requests import (
     encrypt_request,
     outcome_of,
 )
+from services.identity.persons.id_documents import Card
 from services.identity.settings import IdentitySettings
 from services.identity.transaction import Call
 

@@ -16,12 +16,12 @@ from services.identity.persons import (
     account_closure,
     assurance_levels,
     contact_change,
-    contact_claims,
+    contact_in_use_notices,
     contacts,
     counter_registration,
     email_bounces,
     language,
-    partners,
+    partner_applicant_accounts,
     password_change,
     personal_data_export,
     prefill_facts,
@@ -32,8 +32,8 @@ from services.identity.persons import (
     text_size,
     written_authority,
 )
+from services.identity.persons.encrypted_registry_requests import RegistryAccess, RoundTrip
 from services.identity.persons.registry_client import Registry, open_registry
-from services.identity.persons.registry_requests import RegistryAccess, RoundTrip
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.settings import IdentitySettings
@@ -54,7 +54,7 @@ class PersonEntrypoints(IdentityBase):
         return registration.finish_registration(self._call(), secret, said).username
 
     check_registration = rpc_with_call(registration.check_details)
-    answer_claims = rpc_in_transaction(contact_claims.answer_claims)
+    answer_claims = rpc_in_transaction(contact_in_use_notices.answer_claims)
     choose_language = rpc_in_transaction(language.choose_language)
     choose_text_size = rpc_in_transaction(text_size.choose_text_size)
 
@@ -84,8 +84,8 @@ class PersonEntrypoints(IdentityBase):
         return counter_registration.register_at_counter(self._call(), registry, id_number, name)
 
     prove_by_authority = rpc_with_call(written_authority.prove_by_authority)
-    identify_for_partner = rpc_with_call(partners.identify_for_partner)
-    get_applicant_match = rpc_with_call(partners.get_applicant_match)
+    identify_for_partner = rpc_with_call(partner_applicant_accounts.identify_for_partner)
+    get_applicant_match = rpc_with_call(partner_applicant_accounts.get_applicant_match)
     get_id_number = rpc_in_transaction(personal_data_export.get_id_number)
     get_known_facts = rpc_in_transaction(prefill_facts.get_known_facts)
 

@@ -28,7 +28,7 @@ from services.identity.auth_factors.domain import RECOVERY
 from services.identity.security_notices import commands as notices
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
-from services.identity.staff import role_mapping_store, role_revocations, store
+from services.identity.staff import revoked_upstream_roles, role_mapping_store, store
 from services.identity.staff.store import Member
 from services.identity.transaction import Transaction
 
@@ -199,7 +199,7 @@ def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Colle
     revoked = had if has_moved else had - set(post.roles)
     # a role in another department is not the one that the office gives
     restored = () if post.has_left(given.post) else granted
-    role_revocations.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
+    revoked_upstream_roles.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
 
 
 def _publish_post(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:

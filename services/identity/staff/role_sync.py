@@ -16,7 +16,7 @@ from contracts.errors import NotFound
 from services.identity.account_creation import require_own_name
 from services.identity.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.security_notices import commands as notices
-from services.identity.staff import commands, role_mapping_store, role_revocations, store
+from services.identity.staff import commands, revoked_upstream_roles, role_mapping_store, store
 from services.identity.staff.role_mapping_rules import Change, Rules
 from services.identity.staff.role_mapping_rules import Person as Colleague
 from services.identity.staff.role_mapping_store import Given, Office
@@ -170,7 +170,7 @@ def _give(tx: Transaction, subject: str, given: Given, *, has_left: bool = False
 
 
 def _replace_roles(tx: Transaction, member: Member, before: Post, given: Given) -> None:
-    after = role_revocations.apply(tx.session, member.subject, given)
+    after = revoked_upstream_roles.apply(tx.session, member.subject, given)
     if before == given.post or not set(member.post.roles).isdisjoint(EXCLUSIVE_ROLES):
         return
     if lost := _lost(before, given.post, member.post.roles):

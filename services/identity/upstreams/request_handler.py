@@ -16,7 +16,7 @@ from typing import Any, Protocol, TypeVar
 
 import httpx2
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.observability import dependency_health
 from chassis.util import clock
 from contracts.errors import NotFound
@@ -147,8 +147,8 @@ class UpstreamRequestHandler:
         call = self._call()
         with call.transaction() as tx:
             # a code works only once, and a browser may send the same request again
-            used = deduplication.key_of("upstream-code", name, *sorted(brought.values()))
-            if not deduplication.claim(tx.session, [used], LIFETIME, now):
+            used = cooldown_keys.key_of("upstream-code", name, *sorted(brought.values()))
+            if not cooldown_keys.claim(tx.session, [used], LIFETIME, now):
                 return {"outcome": "again"}
             # count wrong codes only after the response. Otherwise the people of a hall who wait for a slow upstream
             # would exhaust the rate limit of those who type their password there

@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.identity.encryption import DecryptionError
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.upstreams.base import Options, Person
 
 LIFETIME = timedelta(days=1)

@@ -18,10 +18,10 @@ from chassis.db.database import Database
 from chassis.db.postgres import connect
 from contracts.errors import ServiceUnavailable
 from services.notify import delivery_receipts, metrics
-from services.notify.api_client import ApiUnavailable
 from services.notify.bounces import store
 from services.notify.bounces.dsn_parser import Complaint, Report, parse_report
 from services.notify.bounces.mailbox import TURN_SECONDS, BounceSettings, Mailbox, MailboxUnavailable, open_mailbox
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 
 log = logging.getLogger(__name__)

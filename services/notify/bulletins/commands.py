@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts import typed
 from contracts.actors import Actor
 from contracts.envelope import Envelope
@@ -51,7 +51,7 @@ def act(
     domain.require_editor(actor)
     if action in (domain.RETURN, domain.WITHDRAW):
         # before the bulletin is locked, because its publication locks both in this order, too
-        scheduled_events.cancel(session, PUBLISH, bulletin)
+        job_scheduler.cancel(session, PUBLISH, bulletin)
     state = lock(session, actor, bulletin)
     if action not in _ACTIONS:
         raise BulletinActionNotAllowed(action, state.status)
@@ -113,7 +113,7 @@ def _discard(session: Session, state: BulletinState, _: Actor, __: str | None, _
 def _approve(session: Session, state: BulletinState, actor: Actor, _: str | None, now: datetime) -> None:
     store.set_status(session, state, domain.APPROVED, actor.subject)
     publish_at = state.content["publish_at"]
-    scheduled_events.at(
+    job_scheduler.at(
         session, max(now, datetime.fromisoformat(publish_at)) if publish_at else now, PUBLISH, state.id, {}
     )
 

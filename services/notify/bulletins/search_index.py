@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from services.notify.bulletins.rendering import texts_of_change
+from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.bulletins.validation import CHANGE, search_text_of
 from services.notify.bulletins.views import NamesOf
 

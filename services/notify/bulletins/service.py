@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
@@ -15,7 +15,7 @@ from contracts.envelope import Envelope
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from services.notify.bulletins import commands, cross_posts, domain, files, queries, search_index, validation
 from services.notify.bulletins.public_search import Filters
-from services.notify.directory_client import DirectoryUnavailable, directory_of
+from services.notify.contact_and_case_client import DirectoryUnavailable, directory_of
 from services.notify.settings import NotifySettings
 
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, BulletinState
-from services.notify.bulletins.rendering import texts_of_change
+from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.bulletins.validation import CHANGE
 from services.notify.rendering import ItemNames
 

@@ -25,7 +25,7 @@ from chassis.util import clock
 from services.notify.channels.aliyun_signature import query_string, signed_headers
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
 from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
-from services.notify.channels.unanswered_requests import classify_http_error
+from services.notify.channels.http_errors import classify_http_error
 from services.notify.rendering import CODE, NOTICE, RECOVERY
 
 

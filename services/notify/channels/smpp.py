@@ -18,7 +18,7 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import ProcessSettings
 from services.notify.channels import smpp_receipts
 from services.notify.channels.base import Message, NotSent, Receipt, Refused, Unanswered, Unavailable, Unexplained
-from services.notify.channels.smpp_ids import ReceiptMatcher
+from services.notify.channels.smpp_receipt_matching import ReceiptMatcher
 from services.notify.channels.sms_segments import joining_header, split
 
 log = logging.getLogger(__name__)

@@ -24,8 +24,8 @@ from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
 from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
+from services.notify.channels.http_errors import classify_http_error
 from services.notify.channels.tencent_signature import CONTENT_TYPE, authorization
-from services.notify.channels.unanswered_requests import classify_http_error
 
 
 class TencentSettings(ProcessSettings):

@@ -22,10 +22,10 @@ from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.settings import OutboundSettings
 from chassis.webhooks.ssrf_guard import Networks, Resolver, UrlRefused
-from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused
 from services.notify.channels.web_push_request import TTL_SECONDS, Signer, public_key_of
 from services.notify.domain import PUSH
+from services.notify.gateway_api_client import ApiUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -14,7 +14,7 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import BaseUrl, ProcessSettings
 from services.notify.channels.base import Unavailable
-from services.notify.channels.unanswered_requests import NOT_SENT
+from services.notify.channels.http_errors import NOT_SENT
 
 _OLD_TOKEN = (40001, 40014, 42001)
 

@@ -26,7 +26,7 @@ from services.notify.channels.base import (
     Underway,
 )
 from services.notify.channels.wechat_account import NoAnswer, WechatAccount
-from services.notify.channels.wechat_pictures import as_small_jpeg
+from services.notify.channels.wechat_picture_conversion import as_small_jpeg
 
 REMOVED: Final = "bulletin.removed"
 """The value of `Message.template` that asks to delete an article instead of publishing one."""

@@ -13,7 +13,7 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import BaseUrl, ProcessSettings
 from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unavailable
-from services.notify.channels.unanswered_requests import NOT_SENT
+from services.notify.channels.http_errors import NOT_SENT
 
 MAX_TITLE: Final = 110
 """How many characters of a bulletin's title are posted at most. A post has 140 characters, and the link takes some of

@@ -13,9 +13,9 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
 from contracts.errors import ServiceError
 from services.notify import template_versions
+from services.notify.contact_and_case_client import directory_of
 from services.notify.custom_templates import commands
 from services.notify.custom_templates.validation import EXAMPLE_NUMBER
-from services.notify.directory_client import directory_of
 from services.notify.settings import NotifySettings
 
 log = logging.getLogger(__name__)

@@ -13,11 +13,11 @@ from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WorkNotice
 from services.notify import metrics
 from services.notify import store as messages
-from services.notify.api_client import ApiUnavailable
 from services.notify.domain import DEFAULT_CHANNELS, MAIL
 from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, WORK_DIGEST
 
 log = logging.getLogger(__name__)

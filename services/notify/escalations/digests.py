@@ -14,9 +14,9 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import MAINLAND, Calendars
 from chassis.util import clock
 from services.notify import store
@@ -69,7 +69,7 @@ def plan(session: Session, recipient: str, region: str | None, mornings: Morning
     if since is None:
         return
     due = mornings.after(since, region)
-    scheduled_events.at(session, due, WORK_DIGEST, recipient, {_LISTED: which["listed"]})
+    job_scheduler.at(session, due, WORK_DIGEST, recipient, {_LISTED: which["listed"]})
     session.execute(_PLAN, which | {"due": due})
 
 

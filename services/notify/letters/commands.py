@@ -19,10 +19,10 @@ from contracts.countries import MAINLAND
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.notify import delivery_receipts
 from services.notify.channels.base import Receipt
+from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates import store as texts
 from services.notify.custom_templates.cache import chosen
 from services.notify.custom_templates.store import Text
-from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, Form
 from services.notify.letters import store
 from services.notify.letters.domain import CAME_BACK, MAX_BATCH_SIZE, Office, number_of, office_of, range_of

@@ -9,8 +9,8 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
 from contracts.errors import ServiceUnavailable
-from services.notify.api_client import ApiUnavailable
-from services.notify.directory_client import Directory, directory_of
+from services.notify.contact_and_case_client import Directory, directory_of
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.letters import commands
 from services.notify.settings import NotifySettings
 

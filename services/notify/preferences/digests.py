@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 from services.notify.preferences.domain import DAY, next_digest
 from services.notify.preferences.store import LISTED_MAIL
@@ -55,7 +55,7 @@ def plan(session: Session, recipient: str) -> None:
     if waiting is None:
         return
     due = next_digest(waiting.digest or DAY, waiting.since, ZoneInfo(waiting.time_zone))
-    scheduled_events.at(session, due, DIGEST, recipient, {})
+    job_scheduler.at(session, due, DIGEST, recipient, {})
     session.execute(_PLAN, {"recipient": recipient, "listed": LISTED_MAIL, "due": due})
 
 
@@ -70,10 +70,10 @@ def move(session: Session, previous: str, recipient: str) -> None:
     """Schedule the digests of a previous account for the person's other account, so that the waiting notifications are
     listed there."""
     for name in DIGESTS:
-        scheduled_events.copy(session, name, previous, recipient)
+        job_scheduler.copy(session, name, previous, recipient)
     plan(session, recipient)
 
 
 def forget(session: Session, recipient: str) -> None:
     for name in DIGESTS:
-        scheduled_events.cancel(session, name, recipient)
+        job_scheduler.cancel(session, name, recipient)

@@ -9,7 +9,6 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities, authorities_for
 from chassis.net.proxy_transport import AsyncProxied
-from services.notify.api_client import open_api
 from services.notify.channels.aliyun import Aliyun
 from services.notify.channels.base import Provider, Receipt
 from services.notify.channels.chat_bots import Robots
@@ -23,6 +22,7 @@ from services.notify.channels.wechat_account import WechatAccount
 from services.notify.channels.wechat_articles import Articles
 from services.notify.channels.weibo import Weibo
 from services.notify.domain import FALLBACKS, LETTER, MAIL, PUSH, SMS, WECHAT
+from services.notify.gateway_api_client import open_api
 from services.notify.push_endpoint_client import EndpointClient
 from services.notify.sender.settings import SenderSettings
 

@@ -21,10 +21,10 @@ from services.notify.account_rendering import (
     render_taken,
 )
 from services.notify.channels.base import Desk, Message, NobodyThere, Refused
+from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.store import Text as OwnText
 from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER
-from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, LETTER, SMS, Form
 from services.notify.escalation_rendering import render_work
 from services.notify.locales import DEFAULT_LOCALE
@@ -37,7 +37,7 @@ from services.notify.preferences.topics import (
     is_by_letter,
     is_still_true,
 )
-from services.notify.rating_invitations import INVITATIONS
+from services.notify.rating_invitation_lookup import INVITATIONS
 from services.notify.rendering import (
     CODE,
     NOTICE,
@@ -53,8 +53,8 @@ from services.notify.rendering import (
     with_preferences_link,
 )
 from services.notify.security_notice_client import SecurityNotice
-from services.notify.sender.batching import Batcher
-from services.notify.sender.claims import Claim
+from services.notify.sender.delivery_attempt_types import Claim
+from services.notify.sender.lookup_batching import Batcher
 from services.notify.sender.night_hours import Night
 from services.notify.sender.quiet_hours import require_awake
 from services.notify.sender.staleness import is_still_for, is_still_with

@@ -14,7 +14,7 @@ from services.notify.deliveries import has_left_digest
 from services.notify.domain import MAIL
 from services.notify.preferences.store import tokens_of
 from services.notify.preferences.topics import ACTION, DIGEST, DIGESTS, topic_of
-from services.notify.sender.claims import Claim, Listed
+from services.notify.sender.delivery_attempt_types import Claim, Listed
 
 # a digest that an operator sends again leaves out the notifications that have gone on another channel since
 _LISTED = text(

@@ -10,22 +10,22 @@ from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
 from chassis.observability import logs
 from contracts import security
-from services.notify.api_client import open_api
 from services.notify.bounces.poller import BounceReader
 from services.notify.bulletins import cross_posts
 from services.notify.channels.base import Connected
 from services.notify.channels.smpp import Smpp
+from services.notify.contact_and_case_client import open_directory
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.commands import TEST
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import open_directory
+from services.notify.gateway_api_client import open_api
 from services.notify.otp_client import CodeClient
 from services.notify.preferences.topics import DIGEST
 from services.notify.security_notice_client import NoticeClient
-from services.notify.sender.bulletins import Bulletins
 from services.notify.sender.channels import fallbacks, open_channels, warn_of_missing_sms
 from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TemplateTests
-from services.notify.sender.digests import Digests
+from services.notify.sender.cross_post_content import Bulletins
+from services.notify.sender.digest_rendering import Digests
 from services.notify.sender.night_hours import Night
 from services.notify.sender.quiet_hours import STAFF
 from services.notify.sender.receipt_listener import ReceiptListener

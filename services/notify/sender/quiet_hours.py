@@ -23,7 +23,7 @@ from services.notify.preferences.topics import (
     WORK_DIGEST,
     topic_of,
 )
-from services.notify.sender.claims import Claim
+from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.night_hours import Night
 
 STAFF: Final = "staff"

@@ -10,8 +10,8 @@ from services.notify.channels.base import NotSent, Refused, TextRefused, Unanswe
 from services.notify.deliveries import FAILED, NOTIFICATION, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
 from services.notify.domain import EXTRA_CHANNELS
 from services.notify.letters.domain import PRINTING
-from services.notify.sender.claims import Claim, Outcome
 from services.notify.sender.content_lookup import RetryPolicy
+from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.provider_failover import SendResult
 
 EXPIRED = "expired"

@@ -7,7 +7,6 @@ from typing import Annotated, Self
 from pydantic import AfterValidator, Field, SecretStr, model_validator
 
 from chassis.config.settings import TimeZone
-from services.notify.api_client import ApiSettings
 from services.notify.bounces.mailbox import BounceSettings
 from services.notify.channels.aliyun import AliyunSettings
 from services.notify.channels.chat_bots import RobotSettings
@@ -18,6 +17,7 @@ from services.notify.channels.web_push import PushSettings
 from services.notify.channels.wechat import WechatSettings
 from services.notify.channels.weibo import WeiboSettings
 from services.notify.cross_post_settings import PostSettings
+from services.notify.gateway_api_client import ApiSettings
 from services.notify.sender.night_hours import require_hours
 from services.notify.settings import DEFAULT_ZONE
 

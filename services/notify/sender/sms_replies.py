@@ -10,7 +10,7 @@ from typing import Any, Final
 import httpx2
 
 from chassis.util import clock
-from services.notify.api_client import Api
+from services.notify.gateway_api_client import Api
 
 log = logging.getLogger(__name__)
 

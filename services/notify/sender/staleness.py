@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.util import clock
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import Contact
 from services.notify.domain import EXTRA_CHANNELS
 from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, STEP_DUE
 from services.notify.rendering import Topic
-from services.notify.sender.claims import Claim
+from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.quiet_hours import STAFF
 
 _OF_THE_OFFICER = ("work.escalated", "work.escalating")

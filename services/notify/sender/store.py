@@ -13,7 +13,7 @@ from services.notify.deliveries import is_superseded, settle_listed
 from services.notify.domain import SMS
 from services.notify.preferences.topics import DIGESTS, SUPERSEDED_BY
 from services.notify.rendering import CODE
-from services.notify.sender.claims import Claim, Outcome
+from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.enrichment import enrich
 
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It

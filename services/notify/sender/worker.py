@@ -27,7 +27,6 @@ from chassis.observability import statusz
 from chassis.runtime.delivery_worker import POLL_SECONDS, SECONDS_EACH, DeliveryWorker
 from chassis.util import clock, failpoints, request_context
 from services.notify import metrics
-from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import (
     ByHand,
     Desk,
@@ -40,14 +39,15 @@ from services.notify.channels.base import (
 )
 from services.notify.deliveries import FAILED, OF_ACCOUNTS, PENDING, DeliveryType, fall_back, lock_notifications
 from services.notify.domain import EXTRA_CHANNELS, MAIL
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.letters import store as letters
 from services.notify.preferences.store import offer
 from services.notify.rendering import CODE, TAKEN
 from services.notify.sender import channel_fallback, circuit_breaker, store
-from services.notify.sender.batching import Batcher
 from services.notify.sender.circuit_breaker import CircuitBreaker, ProviderState
-from services.notify.sender.claims import Claim, Outcome
 from services.notify.sender.content_lookup import Codes, Contents, NoAddress, NotWanted
+from services.notify.sender.delivery_attempt_types import Claim, Outcome
+from services.notify.sender.lookup_batching import Batcher
 from services.notify.sender.provider_failover import RefusesAll, Route, SendResult
 from services.notify.sender.quiet_hours import Quiet
 from services.notify.sender.retry_policy import (

@@ -18,7 +18,7 @@ from sqlalchemy import text
 from contracts.encounters import CLOSING
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.domain import CHANGEABLE
-from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.pending_anonymous_ratings import PendingRating
 from services.rating.encounters.rating_content import CONTACTS, contacts_behind, generalizations_of
 from services.rating.encounters.score_reasons import COUNTER, HANDLING, ONLINE
 from services.rating.transaction import Transaction

@@ -17,11 +17,11 @@ from typing import Final
 from contracts.actors import Actor
 from services.rating import default_ratings
 from services.rating.after_rating import follow
-from services.rating.encounters import anonymous_store, burst_detection, pending_ratings, withheld_ratings
+from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
 from services.rating.encounters.anonymity_sets import AnonymitySets, find_anonymity_sets
 from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of, with_new_request_ids
 from services.rating.encounters.coercion_flags import mark
-from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.pending_anonymous_ratings import PendingRating
 from services.rating.encounters.rating_content import contacts_behind, generalizations_of
 from services.rating.encounters.score_reasons import HANDLING
 from services.rating.pictures import store as pictures
@@ -36,21 +36,21 @@ def detach(tx: Transaction) -> bool:
     """Remove the connection between anonymous ratings and their service encounters, as soon as nobody can change the
     ratings any more. This happens in random order. Return whether there are more for another transaction."""
     burst_detection.forget_refused(tx)
-    held, due = withheld_ratings.list_all(tx), pending_ratings.list_due(tx)
+    held, due = anonymity_hold.list_all(tx), pending_anonymous_ratings.list_due(tx)
     anonymity_sets = find_anonymity_sets(tx, [*held, *due])
     ready = [each.rating.id for each in (*held, *due) if disclosed_form(tx, each, anonymity_sets) is not None]
     chosen = set(random.sample(ready, min(len(ready), BATCH_SIZE)))
     late = set(ready) - chosen
     # a rating may have been changed since the list was read, so use the rows as they are now
-    taken = pending_ratings.take(tx, [each.rating.id for each in due if each.rating.id not in late])
+    taken = pending_anonymous_ratings.take(tx, [each.rating.id for each in due if each.rating.id not in late])
     disclosed = {
         each: disclosed_form(tx, each, anonymity_sets) for each in (*held, *taken) if each.rating.id not in late
     }
     detached = [(each, rating) for each, rating in disclosed.items() if rating is not None]
     random.shuffle(detached)
-    withheld_ratings.add(tx, [each for each in taken if disclosed[each] is None])
-    withheld_ratings.remove(tx, [each for each in held if disclosed.get(each) is not None])
-    pending_ratings.mark(tx, [each.encounter for each in taken if each.encounter is not None])
+    anonymity_hold.add(tx, [each for each in taken if disclosed[each] is None])
+    anonymity_hold.remove(tx, [each for each in held if disclosed.get(each) is not None])
+    pending_anonymous_ratings.mark(tx, [each.encounter for each in taken if each.encounter is not None])
     pictures.pass_on(tx.session, {each.rating.id: rating.id for each, rating in detached})
     sent = pictures.list_of_opinions(tx.session, [rating.id for _, rating in detached])
     with with_new_request_ids():

@@ -12,11 +12,11 @@ from typing import Any
 
 from chassis.util import readable_codes
 from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
-from services.rating.encounters import anonymous_store, burst_detection, pending_ratings, store
+from services.rating.encounters import anonymous_store, burst_detection, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised
 from services.rating.encounters.domain import CHANGEABLE, Encounter
-from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.pending_anonymous_ratings import PendingRating
 from services.rating.encounters.rating_content import RatingContent, require_content
 from services.rating.encounters.views import anonymous_view
 from services.rating.pictures import commands as pictures
@@ -61,7 +61,7 @@ def save(
     signs = () if burst else tuple(found)
     until = tx.now + CHANGEABLE
     saved = PendingRating(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
-    pending_ratings.add(tx.session, saved)
+    pending_anonymous_ratings.add(tx.session, saved)
     if burst:
         burst_detection.hold(tx.session, rating.id, burst)
     pictures.keep(tx, replace(opinion, pictures=sent), None, None)
@@ -69,7 +69,7 @@ def save(
 
 
 def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, Any], rater: str) -> dict[str, Any]:
-    known = pending_ratings.lock_of_rater(tx, encounter.rating, rater)
+    known = pending_anonymous_ratings.lock_of_rater(tx, encounter.rating, rater)
     if known is None:
         number = encounter.case.number
         raise RatingStands(number) if _is_rated(tx, encounter) else NotFound("rating", number)
@@ -78,7 +78,7 @@ def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, 
     changed = replace(known.rating, said=content)
     if changed != known.rating or kept != sent:
         found = (*known.pressure, *find_raised(content.score, known.rating.said.score))
-        pending_ratings.change(tx.session, replace(known, rating=changed, pressure=found))
+        pending_anonymous_ratings.change(tx.session, replace(known, rating=changed, pressure=found))
         opinion = opinion_of(changed, known.channel)
         pictures.keep(tx, replace(opinion, pictures=kept), replace(opinion, pictures=sent), None)
     return anonymous_view(changed)
@@ -86,4 +86,4 @@ def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, 
 
 def _is_rated(tx: Transaction, encounter: Encounter) -> bool:
     """Return whether a service encounter was rated, anonymously or under a name."""
-    return pending_ratings.is_rated(tx, encounter.rating) or store.is_rated(tx.session, encounter)
+    return pending_anonymous_ratings.is_rated(tx, encounter.rating) or store.is_rated(tx.session, encounter)

@@ -24,9 +24,9 @@ from contracts.events import (
 from services.rating import default_ratings
 from services.rating.after_rating import follow
 from services.rating.domain import RatedCase
-from services.rating.encounters import domain, pending_ratings, store
+from services.rating.encounters import domain, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_commands import change_anonymous, rate_anonymously
-from services.rating.encounters.closed_cases import named_opinion, save_closing
+from services.rating.encounters.case_rating_commands import named_opinion, save_closing
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised, mark
 from services.rating.encounters.domain import Encounter
 from services.rating.encounters.rating_content import RatingContent, require_content
@@ -135,7 +135,7 @@ def _save(tx: Transaction, encounter: Encounter, content: RatingContent) -> None
 def _claim(tx: Transaction, encounter: Encounter) -> None:
     """Mark a service encounter as rated, so that nobody can rate it again. Raise `CaseAlreadyRated` if it was rated
     before."""
-    if not encounter.is_closing and pending_ratings.is_rated(tx, encounter.rating):
+    if not encounter.is_closing and pending_anonymous_ratings.is_rated(tx, encounter.rating):
         raise CaseAlreadyRated(encounter.case.number)
     if not store.claim(tx.session, encounter, tx.now):
         raise CaseAlreadyRated(encounter.case.number)

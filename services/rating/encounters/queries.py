@@ -13,11 +13,11 @@ from contracts.errors import NotPermitted
 from services.rating import access_log
 from services.rating.domain import may_see
 from services.rating.encounters import (
+    anonymous_queries,
     anonymous_store,
     burst_detection,
     coercion_flags,
-    department_queries,
-    pending_ratings,
+    pending_anonymous_ratings,
     store,
 )
 from services.rating.encounters.domain import encounters_in, is_changeable, rating_id
@@ -46,7 +46,11 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
         access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"])
     encounters, may_know = encounters_in(shown), is_own or shown["is_by_code"]
     rated = store.list_rated(tx.session, number) if may_know else set()
-    anonymous = pending_ratings.list_rated(tx, [each.rating for each in encounters], actor.subject) if may_know else {}
+    anonymous = (
+        pending_anonymous_ratings.list_rated(tx, [each.rating for each in encounters], actor.subject)
+        if may_know
+        else {}
+    )
     # whoever may not see the ratings may not see their pictures either
     ids = [rating_id(number, encounter) for encounter in named] if may_see_ratings else []
     pictures, followed = list_of_opinions(tx.session, ids), rectifications.list_of_opinions(tx.session, ids)
@@ -80,10 +84,10 @@ def _followed_view(tx: Transaction, rectification: Any, *, is_own: bool) -> dict
 def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """Return one page of the anonymous ratings of the officer's department. They show the item, the hall or venue, and
     the month."""
-    if not department_queries.may_read(tx.actor):
+    if not anonymous_queries.may_read(tx.actor):
         raise NotPermitted("list_anonymous_ratings")
     size, after = require_limit(limit), _decode_cursor(cursor)
-    found = department_queries.list_page(tx.session, tx.actor, after, size + 1)
+    found = anonymous_queries.list_page(tx.session, tx.actor, after, size + 1)
     names = anonymous_store.list_venue_names(tx.session, {rating.place for rating in found if rating.place})
     pictures = list_of_opinions(tx.session, [rating.id for rating in found])
     return page(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.db import deduplication, rate_limits
+from chassis.db import cooldown_keys, rate_limits
 from chassis.db.database import Session
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
@@ -12,7 +12,7 @@ from chassis.runtime.timer import timer
 from chassis.util import clock
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.encounters import anonymous_replies, burst_detection, commands, queries, venues
+from services.rating.encounters import anonymous_author_access, burst_detection, commands, queries, venues
 from services.rating.encounters.anonymous_store import with_new_request_ids
 from services.rating.encounters.coercion_flags import Origin
 
@@ -28,13 +28,13 @@ class EncounterEntrypoints(RatingBase):
             return commands.rate_encounter(tx, shown, sequence, given, Origin(**origin or {}))
 
     change_rating = rpc_in_transaction(commands.change_rating)
-    get_anonymous_rating = rpc_in_transaction(anonymous_replies.get_anonymous_rating)
+    get_anonymous_rating = rpc_in_transaction(anonymous_author_access.get_anonymous_rating)
 
     @rpc
     def reply_to_answer(self, code: str, action: str) -> dict[str, Any]:
         # new ids for the events, because the ids of the request could connect the rating to its author
         with with_new_request_ids(), self.transaction() as tx:
-            return anonymous_replies.reply(tx, code, action)
+            return anonymous_author_access.reply(tx, code, action)
 
     list_anonymous_ratings = rpc_in_transaction(queries.list_anonymous_ratings)
     list_rating_marks = rpc_in_transaction(queries.list_rating_marks)
@@ -72,4 +72,4 @@ class EncounterEntrypoints(RatingBase):
         now = clock.now()
         with self.database.transaction() as session:
             rate_limits.remove_full(session, now)
-            deduplication.prune(session, now)
+            cooldown_keys.prune(session, now)

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.domain.region_filter import in_area
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
@@ -107,8 +107,8 @@ def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Or
         raise InvalidInput([Fault(pointer="/browser", rule="required", value=None)])
     content = require_content(given, VISIT, is_anonymous=True)
     pictures = require_pictures(given.get("pictures"))
-    key = deduplication.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
-    if not deduplication.claim(tx.session, [key], _DAY, tx.now):
+    key = cooldown_keys.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
+    if not cooldown_keys.claim(tx.session, [key], _DAY, tx.now):
         raise CaseAlreadyRated(visited.id)
     rating = anonymous_store.AnonymousRating(
         id=anonymous_store.new_id(),

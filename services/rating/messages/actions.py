@@ -11,8 +11,8 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, is_outdated, last_day, recalculated_data
 from chassis.domain.working_days import add_days, day_of, end_of
 from contracts.actors import SYSTEM
@@ -73,7 +73,7 @@ def act_on_message(
     details = details or {}
     if action in ("ask", "close") and is_name(message_id):
         # cancel the event before the message is locked, because the event's handler locks them in this order
-        scheduled_events.cancel(tx.session, SILENCE, str(message_id))
+        job_scheduler.cancel(tx.session, SILENCE, str(message_id))
     if action == "merge":
         # if two messages are merged into each other at the same time, the two transactions would wait for each other
         # forever
@@ -111,7 +111,7 @@ def recalculate_reply_deadline(tx: Transaction, ticket: Ticket, due: Due) -> dat
     calendar, before = tx.calendars.of(ticket.region), day_of(due.due_at) - timedelta(days=1)
     last = last_day(calendar, due.data, before, tx.today, may_move_back=False)
     data = recalculated_data(tx.calendars, calendar, due.data, last, tx.today)
-    scheduled_events.at(tx.session, end_of(last), SILENCE, ticket.id, data)
+    job_scheduler.at(tx.session, end_of(last), SILENCE, ticket.id, data)
     return end_of(last)
 
 
@@ -136,9 +136,7 @@ def _stop_waiting(ctx: ActionContext) -> None:
     tx, ticket, message = ctx.tx, ctx.ticket, ctx.message
     store.save(tx.session, replace(message, merged_into=None, own_due_on=None))
     if message.merged_into is not None:
-        scheduled_events.at(
-            tx.session, tx.now, SEPARATED, f"{ticket.id} {ticket.sequence}", {"from": message.merged_into}
-        )
+        job_scheduler.at(tx.session, tx.now, SEPARATED, f"{ticket.id} {ticket.sequence}", {"from": message.merged_into})
 
 
 def _with_own_limit(ticket: Ticket, message: Message) -> Message:
@@ -171,7 +169,7 @@ def _answer(ctx: ActionContext) -> None:
         answered = _take(tx, ticket, "answer", ctx.step, ctx.text)
         days = tx.settings.message_silence_days
         silent = end_of(tx.working_day(ticket.region, days))
-        scheduled_events.at(tx.session, silent, SILENCE, ticket.id, deadline_data(tx.calendars, tx.today, days))
+        job_scheduler.at(tx.session, silent, SILENCE, ticket.id, deadline_data(tx.calendars, tx.today, days))
         emit(tx, answered, MessageAnswered)
 
 

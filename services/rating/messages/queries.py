@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import groupby
 from typing import Any, Final
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
@@ -241,7 +241,7 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
 def _closes_on(tx: Transaction, ticket: Ticket) -> str | None:
     """Return the last day on which the writer can reply to an answered message. After this day, the message is
     closed."""
-    closes_at = scheduled_events.time_of(tx.session, SILENCE, ticket.id) if ticket.status == domain.ANSWERED else None
+    closes_at = job_scheduler.time_of(tx.session, SILENCE, ticket.id) if ticket.status == domain.ANSWERED else None
     return None if closes_at is None else (day_of(closes_at) - timedelta(days=1)).isoformat()
 
 

@@ -15,8 +15,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import start_of
 from chassis.messaging import outbox
 from contracts.events import RaterAsked
@@ -73,9 +73,7 @@ def ask_again(tx: Transaction) -> None:
             groups.add((str(ticket.department), ticket.region, month))
     people = _list_served(tx, groups) if groups else []
     for offset in range(0, len(people), BATCH_SIZE):
-        scheduled_events.at(
-            tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[offset : offset + BATCH_SIZE]}
-        )
+        job_scheduler.at(tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[offset : offset + BATCH_SIZE]})
 
 
 def emit(tx: Transaction, due: Due) -> None:

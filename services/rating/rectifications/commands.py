@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.errors import ActionNotAllowed, NotFound
 from services.rating.rectifications import counters, domain, events, store
 from services.rating.rectifications.domain import OUTCOMES, SILENCE

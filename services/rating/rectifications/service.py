@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.rating.base import RatingBase, rpc_in_transaction

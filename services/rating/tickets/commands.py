@@ -11,8 +11,8 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from chassis.db import scheduled_events
-from chassis.db.scheduled_events import Due
+from chassis.db import job_scheduler
+from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, is_outdated, last_day, recalculated_data
 from chassis.domain.working_days import count_days, end_of
 from chassis.util import readable_codes
@@ -46,7 +46,7 @@ def lock(tx: Transaction, kind: str, ticket_id: object) -> Ticket:
     found = due = None
     if isinstance(ticket_id, str) and ticket_id.isascii() and ticket_id.isprintable():
         # lock the limit's row first, because the handler of the limit locks them in this order
-        due = scheduled_events.hold(tx.session, limit_of(kind), ticket_id)
+        due = job_scheduler.hold(tx.session, limit_of(kind), ticket_id)
         found = store.lock(tx.session, ticket_id)
     if found is None or found.kind != kind:
         raise NotFound(kind, str(ticket_id)[:64])
@@ -203,7 +203,7 @@ def _limited(tx: Transaction, ticket: Ticket, step: Step) -> Ticket:
         due_on = tx.working_day(ticket.region, days) if days else None
         is_hidden = due_on is not None and ticket.is_anonymous and tx.actor.role == "citizen"
         ticket = replace(ticket, due_on=HIDDEN_DUE_ON if is_hidden else due_on, due_stage=0)
-    scheduled_events.cancel(tx.session, limit_of(ticket.kind), ticket.id)
+    job_scheduler.cancel(tx.session, limit_of(ticket.kind), ticket.id)
     if due_on is not None:
         _schedule_next(tx, ticket, due_on, deadline_data(tx.calendars, start, days))
     return ticket
@@ -218,7 +218,7 @@ def _schedule_next(tx: Transaction, ticket: Ticket, due_on: date, data: dict[str
         at = max(at, end_of(tx.today)) if ticket.due_stage == 0 else at
         data = recalculated_data(tx.calendars, tx.calendars.of(ticket.region), data, due_on, tx.today)
         hidden = {"due_on": due_on.isoformat()} if ticket.due_on == HIDDEN_DUE_ON else {}
-        scheduled_events.at(tx.session, at, limit_of(ticket.kind), ticket.id, data | hidden)
+        job_scheduler.at(tx.session, at, limit_of(ticket.kind), ticket.id, data | hidden)
 
 
 def _next_moment(tx: Transaction, ticket: Ticket, due_on: date) -> datetime | None:

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
 from contracts.errors import NotPermitted
@@ -49,7 +49,7 @@ def release_tickets(tx: Transaction, account: str) -> None:
     if ids:
         tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account})
         # repeat this until no such ticket is left
-        scheduled_events.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
+        job_scheduler.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
 
 
 def require_at_work(tx: Transaction, action: str) -> None:

@@ -13,7 +13,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis.db import deduplication
+from chassis.db import cooldown_keys
 from chassis.domain.masking import mask
 from chassis.domain.working_days import day_of
 from services.rating.statistics.validation import MONTHS, before
@@ -74,7 +74,7 @@ def _claim(tx: Transaction, day: date) -> date | None:
         month = before(present, back)
         last = min(day, before(month, -1) + timedelta(days=_LATE_DAYS - 1))
         if month not in done or done[month] < last:
-            key = deduplication.key_of("said", month.isoformat(), day.isoformat())
-            if deduplication.claim(tx.session, [key], _RETRY_AFTER, tx.now):
+            key = cooldown_keys.key_of("said", month.isoformat(), day.isoformat())
+            if cooldown_keys.claim(tx.session, [key], _RETRY_AFTER, tx.now):
                 return month
     return None

@@ -24,7 +24,7 @@ from cli.demo.stories import PASSWORD
 from contracts.actors import SYSTEM
 from gateway.styles.node import node
 from onehall.local.platform import Platform
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.notices.staff_sync import sync_offices
 from services.identity.staff import role_mapping_store
 from services.identity.transaction import Call, Configuration

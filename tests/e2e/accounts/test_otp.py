@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.otp.commands import check_code, issue_code
 from services.identity.otp.domain import Recipient
 from services.identity.transaction import Call, Configuration

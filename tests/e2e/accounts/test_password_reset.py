@@ -17,7 +17,7 @@ from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.identifiers.vault import Vault
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.transaction import Call, Configuration
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.checks.sent_mails import mails

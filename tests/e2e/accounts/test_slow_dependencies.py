@@ -24,7 +24,7 @@ from cli.demo.stories import PASSWORD
 from onehall.local import health_check
 from onehall.local.platform import Platform
 from onehall.local.supervisor_config import Program
-from services.identity.notices.population_registry import MAX_CONCURRENCY
+from services.identity.notices.population_registry_lookup import MAX_CONCURRENCY
 from tests.chaos.support.faults import frozen, programs_of, replaced_process
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.external_login_process import Login

@@ -19,7 +19,7 @@ from babel.dates import format_date
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import add_days, day_of, start_of
 from cli.demo.mailbox import Mailbox

@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotFound
 from services.cases import access_log, commands, queries, store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import queries as lists
 from tests.support.cases.transactions import transaction

@@ -8,7 +8,7 @@ import pytest
 
 from contracts.actors import Actor, Mandate
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.beneficiary_name import list_named, mask_name
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import list_drafts

@@ -15,7 +15,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemNotOnline, ServiceUnavailable
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue import cache, publishing, store, yaml_loader
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -11,16 +11,16 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, VersionNeeded
 from services.cases import commands, queries
-from services.cases.application import Application
-from services.cases.casework import staff
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import places
+from services.cases.cross_region import office_directory
 from services.cases.lists import export, worklist
 from services.cases.lists import queries as lists
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
-PLACES = places.read()
+PLACES = office_directory.read()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor(subject="fay", client="hall", channel="hall", roles=("clerk",), hall="chengdu-centre")
 LOCAL_CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",), hall="civic-centre")
@@ -263,7 +263,7 @@ def test_a_case_is_assigned_to_nobody_of_another_region(counter):
     counter.file("civic-centre")
     for officer in (AT_HOME, ABROAD):
         with counter.database.transaction() as session:
-            staff.remember(transaction(session, officer, datetime.now(UTC)))
+            assignable_officers.remember(transaction(session, officer, datetime.now(UTC)))
     counter.act(AT_HOME, "accept")
     assert "gus" not in str(counter.file_of(AT_HOME)["choices"].get("assign"))
     with pytest.raises(InvalidInput):

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -26,7 +26,7 @@ from contracts.errors import (
 )
 from services.cases import commands, encryption
 from services.cases import store as cases_store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue import publishing
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
@@ -426,7 +426,7 @@ def test_a_form_without_a_draft_is_filed_under_its_version_after_a_rewording(ali
 def run_due(cases_database):
     def run(now):
         handler = lambda session, due: drafts.check_expiry(transaction(session, now=now), due)  # noqa: E731
-        scheduled_events.run_due(cases_database, "cases", drafts.EXPIRY_CHECK, handler, now)
+        job_scheduler.run_due(cases_database, "cases", drafts.EXPIRY_CHECK, handler, now)
 
     return run
 

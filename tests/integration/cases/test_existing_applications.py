@@ -9,7 +9,7 @@ import pytest
 
 from contracts.actors import Actor, Mandate
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.start_page import get_start

@@ -18,11 +18,11 @@ from chassis.crypto.encryption import DataCipher
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, ItemIsJoint, NotFound, NotPermitted
 from services.cases import commands, encryption, personal_data_export, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.evidence import fetchable_documents
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import queries as joint_queries

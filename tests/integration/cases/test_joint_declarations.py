@@ -11,7 +11,7 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases import personal_data_export
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.declarations import commands as declaration_commands

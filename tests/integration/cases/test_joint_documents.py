@@ -9,15 +9,15 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import store as case_store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import commands, queries, store
-from services.cases.case_changes import lock
 from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import queries as joint_queries
+from services.cases.locking_and_history import lock
 from tests.support.cases.attachments import Hall
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import transaction

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import InvalidInput, NotPermitted
 from services.cases import commands, personal_data_export
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import notes
 from services.cases.casework.tokenizer import tokenize
 from services.cases.catalogue.model import ServiceItem

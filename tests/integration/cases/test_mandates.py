@@ -10,8 +10,8 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
-from services.cases.application import Application
-from services.cases.casework import staff
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
@@ -155,7 +155,7 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
     represents = (citizen.subject,) if known_from == "token" else ()
     officer = replace(OFFICER, subject=str(uuid.uuid4()), roles=("clerk", "officer"), represents=represents)
     as_agent = replace(citizen, act=officer.subject)
-    do(officer, staff.remember)
+    do(officer, assignable_officers.remember)
     number = submit("elderly-card", as_agent if known_from == "filing" else None)
     if known_from == "later act":
         do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")

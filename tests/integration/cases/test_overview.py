@@ -10,7 +10,7 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import NotFound, NotPermitted
 from services.cases import commands, personal_data_export
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.home_page import TTL_SECONDS, Popular
 from services.cases.drafts import commands as drafts
 from services.cases.overview import at_counter as at_counter_queries

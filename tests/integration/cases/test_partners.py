@@ -25,11 +25,11 @@ from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from contracts.events import CaseRatingChanged, CaseRectificationOpened
 from contracts.filters import matches
 from gateway.rpc_methods import cases
-from services.cases import case_changes, commands, store
+from services.cases import commands, locking_and_history, store
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.attachments.commands import save_checked
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.commands.rating import enter_rating
+from services.cases.commands.rating_event_handler import enter_rating
 from services.cases.partners import commands as agreements
 from services.cases.partners.domain import FilingAgreement
 from services.cases.subscriptions import commands as subscriptions
@@ -86,7 +86,7 @@ class Town:
             case = enter_rating(tx, case, 1, "web")
             change = actions.rate(case, 2, CaseRatingChanged, channel="web", at=tx.now)
             store.save_change(tx.session, change)
-            case_changes.add_history_entry(tx, change.case, CaseRectificationOpened, SYSTEM)
+            locking_and_history.add_history_entry(tx, change.case, CaseRectificationOpened, SYSTEM)
 
     def routed(self, number: str, subscription: str) -> list[str]:
         """Return the types of a case's events that the relay selects for a subscription of the bank in a replay. The

@@ -11,7 +11,7 @@ from sqlalchemy import text
 from contracts.actors import Actor, Mandate
 from contracts.errors import NotPermitted
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries

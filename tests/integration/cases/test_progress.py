@@ -13,10 +13,10 @@ from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, TooManyAttempts
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.progress import commands as progress_commands
-from services.cases.progress import encounters, queries
+from services.cases.progress import queries, rateable_encounters
 from services.cases.progress.codes import LINK_DAYS, PROGRESS_CASE, PROGRESS_IP, Decoded, ProgressKeys
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
@@ -161,7 +161,7 @@ def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(pro
     for number in (progress.number, ""):
         progress.refused(link, number)
         with progress.database.transaction() as session:
-            rating = encounters.look_up_encounters(transaction(session, now=progress.now), KEYS, number, link)
+            rating = rateable_encounters.look_up_encounters(transaction(session, now=progress.now), KEYS, number, link)
         assert isinstance(rating, NotFound), "a link that somebody has passed on allows no rating"
     assert isinstance(follow(progress, progress.code()), NotFound)
     assert isinstance(follow(progress, link[:-2]), NotFound)
@@ -296,11 +296,13 @@ def test_a_mail_gets_the_code_of_a_closed_case_only(cases_database):
 def test_the_code_shows_encounters_without_personal_data(cases_database):
     progress = Progress(cases_database)
     with cases_database.transaction() as session:
-        shown = encounters.look_up_encounters(transaction(session, now=NOW), KEYS, progress.number, progress.code())
-        own = encounters.get_encounters(transaction(session, progress.citizen), progress.number)
-        wrong = encounters.look_up_encounters(transaction(session, now=NOW), KEYS, progress.number, WRONG)
+        shown = rateable_encounters.look_up_encounters(
+            transaction(session, now=NOW), KEYS, progress.number, progress.code()
+        )
+        own = rateable_encounters.get_encounters(transaction(session, progress.citizen), progress.number)
+        wrong = rateable_encounters.look_up_encounters(transaction(session, now=NOW), KEYS, progress.number, WRONG)
         with pytest.raises(NotFound):
-            encounters.get_encounters(transaction(session, Actor("bob", "web")), progress.number)
+            rateable_encounters.get_encounters(transaction(session, Actor("bob", "web")), progress.number)
     assert isinstance(wrong, NotFound)
     assert [(each["sequence"], each["event"]) for each in shown["encounters"]] == [(1, "case.submitted")]
     assert shown | {"is_by_code": False} == own

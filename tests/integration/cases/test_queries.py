@@ -11,7 +11,7 @@ from chassis.util import pagination
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, personal_data_export, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import queries as lists
 from services.cases.lists import worklist_order

@@ -13,7 +13,7 @@ from contracts.envelope import Envelope
 from contracts.events import RatingChanged, RatingGiven, RectificationClosed, RectificationOpened
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.cases.transactions import transaction
 

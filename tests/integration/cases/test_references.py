@@ -11,7 +11,7 @@ import pytest
 from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.lists import person_search, queries
 from services.cases.progress.codes import ProgressKeys
 from services.cases.references import store

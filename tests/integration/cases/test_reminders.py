@@ -7,13 +7,13 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.applicant_contact import commands as contact_commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import worklist
@@ -62,7 +62,7 @@ class Hall:
 
     def pass_time(self, at):
         for name, handler in HANDLERS.items():
-            scheduled_events.run_due(
+            job_scheduler.run_due(
                 self.database, "cases", name, lambda session, due, do=handler: do(transaction(session, now=at), due), at
             )
 
@@ -84,7 +84,7 @@ class Hall:
     def state_on(self, number, day):
         """Run the clock of a case on this day. Return its status and the applicant's last day."""
         with opened(self.database, now=morning(day)) as tx:
-            case = deadline_timers.pass_time(tx, scheduled_events.Due(number, tx.now, {}))
+            case = deadline_timers.pass_time(tx, job_scheduler.Due(number, tx.now, {}))
             contact_commands.follow_clock(tx, case)
         return case.status, case.answer_by
 

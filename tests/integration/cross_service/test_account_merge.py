@@ -10,12 +10,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
 from services.cases import account_merge, commands, personal_data_export
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
@@ -105,7 +105,7 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, pe
         account_merge.merge_accounts(session, joined(duplicate, person))
     late = file(duplicate)
     with cases_database.transaction() as session:
-        due = scheduled_events.hold(session, account_merge.RECHECK, duplicate.subject)
+        due = job_scheduler.hold(session, account_merge.RECHECK, duplicate.subject)
         account_merge.merge_again(session, due)
     with opened(cases_database, actor=person) as tx:
         listed = [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]]

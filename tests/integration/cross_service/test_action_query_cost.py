@@ -11,8 +11,8 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted
 from services.cases import commands
-from services.cases.application import Application
-from services.cases.casework import staff
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers
 from services.cases.drafts import commands as drafts
 from services.notify.commands import notify_applicant
 from services.rating.encounters.commands import save_encounter
@@ -78,7 +78,7 @@ def test_query_count_of_a_staff_action(counter, before, actor, action, query_cou
         counter.within(CLERK, commands.act_on_case, number, each)
     events_before = counter.events(number)
     # an officer who works here is written down once in a while
-    counter.within(actor, staff.remember)
+    counter.within(actor, assignable_officers.remember)
     with counting(counter.database) as statements:
         counter.within(actor, commands.act_on_case, number, action, note="The lease is missing.")
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)

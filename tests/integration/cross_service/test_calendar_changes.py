@@ -7,17 +7,17 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain import deadline_recalculation
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, UniformCalendars
 from chassis.domain.places import Office
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.places import Places
+from services.cases.cross_region.office_directory import Places
 from services.rating.tickets import commands as tickets
 from services.rating.tickets import store as ticket_store
 from services.rating.tickets.domain import MESSAGE, Step, Ticket
@@ -105,7 +105,7 @@ def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, ci
     def pass_time(session, due):
         deadline_timers.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
 
-    scheduled_events.run_due(cases_database, "cases", deadline_timers.CLOCK, pass_time, thursday)
+    job_scheduler.run_due(cases_database, "cases", deadline_timers.CLOCK, pass_time, thursday)
     case, moved_events = seen(cases_database, citizen, number)
     assert (case["status"], case["answer_by"], moved_events) == ("correction_requested", "2026-03-05", 1)
 

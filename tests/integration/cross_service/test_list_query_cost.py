@@ -11,7 +11,7 @@ from chassis.crypto.encryption import DataCipher
 from contracts.actors import Actor
 from services.cases import commands, encryption, personal_data_export
 from services.cases import queries as case_queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import store as attachment_store
 from services.cases.attachments.domain import Attachment
 from services.cases.case_number import filing_day

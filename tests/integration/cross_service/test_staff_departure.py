@@ -14,10 +14,10 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.events import StaffAppointed, StaffLeft
 from services.cases import commands, queries
-from services.cases.application import Application
-from services.cases.casework import staff, staff_departure
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers, staff_departure
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
 from services.rating.tickets import commands as tickets
 from services.rating.tickets import staff_departure as ticket_departure
 from services.rating.tickets import store as ticket_store
@@ -110,7 +110,7 @@ def test_a_returning_officer_keeps_new_claims_whatever_the_event_order(office, o
 def test_a_departed_officer_can_neither_claim_nor_be_assigned(office, officer):
     colleague = replace(officer, subject=str(uuid.uuid4()))
     with opened(office.database, actor=colleague, now=NOW) as tx:
-        staff.remember(tx)
+        assignable_officers.remember(tx)
     office.hear(post(colleague.subject))
     number = office.claimed(officer)
     office.act(number, officer, "release", versions="*")

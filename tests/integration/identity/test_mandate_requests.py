@@ -14,7 +14,7 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttemp
 from services.identity.commands import remove_expired
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.mandate_requests import commands, queries
 from services.identity.mandate_requests.store import list_first
 from services.identity.mandates import commands as mandates

@@ -18,7 +18,7 @@ from contracts.actors import Actor
 from contracts.errors import SignInRefused, TooManyAttempts
 from services.identity import demo, password_hashing
 from services.identity.encryption import Cipher
-from services.identity.keys import LimitKeys
+from services.identity.key_derivation import LimitKeys
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in

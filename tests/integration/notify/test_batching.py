@@ -15,13 +15,13 @@ import pytest
 from chassis.db.database import Database
 from chassis.db.postgres import listen
 from services.notify import store
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
 from services.notify.otp_client import Code
 from services.notify.sender import store as deliveries
-from services.notify.sender.claims import Claim
 from services.notify.sender.content_lookup import Codes, Notifications
+from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.worker import DeliverySender
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office

@@ -14,16 +14,16 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from services.notify import delivery_receipts, delivery_tracking, reach_reports, store
-from services.notify.api_client import ApiUnavailable
+from services.notify import applicant_reached_reports, delivery_receipts, delivery_tracking, store
 from services.notify.channels.base import Receipt, TextRefused, Unavailable
 from services.notify.deliveries import FAILED
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as preferences
 from services.notify.preferences.topics import TOPICS
 from services.notify.sender import store as deliveries
-from services.notify.sender.claims import Claim, Outcome
+from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.worker import Attempt
 from tests.support.notify.recipients import ASKED, HAPPENED, OFFICER, REFUSED, REOPENED, Town
 from tests.support.servers.processes import SLOW, wait_until
@@ -295,7 +295,7 @@ def ask(town: Town, person: str, event: str = ASKED, number: str = "") -> str:
 
 def reports(town: Town) -> dict[str, str]:
     found: dict[str, str] = {}
-    reach_reports.report_changes(town.database, found.update)
+    applicant_reached_reports.report_changes(town.database, found.update)
     return found
 
 
@@ -307,7 +307,7 @@ def test_reach_of_a_request_is_reported_once_per_change(town):
     def fail_to_report(results):
         raise ApiUnavailable("down")
 
-    reach_reports.report_changes(town.database, fail_to_report)
+    applicant_reached_reports.report_changes(town.database, fail_to_report)
     assert reports(town) == {notified: "reached", nobody: "unreached", by_letter: "pending"}
     assert reports(town) == {}
     town.pass_hours(25)

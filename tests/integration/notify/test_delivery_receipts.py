@@ -16,7 +16,7 @@ from services.notify.channels.base import Receipt
 from services.notify.deliveries import PENDING, SENT
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.sender import store as deliveries
-from services.notify.sender.claims import Claim, Outcome
+from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from tests.support.fakes.mail_delivery import choose_sms
 
 SMS = "sms"

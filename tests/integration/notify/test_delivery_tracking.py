@@ -16,7 +16,7 @@ from services.notify import commands, delivery_receipts, delivery_tracking, stor
 from services.notify.channels.base import Receipt
 from services.notify.domain import MAIL
 from services.notify.sender import store as deliveries
-from services.notify.sender.claims import Outcome
+from services.notify.sender.delivery_attempt_types import Outcome
 from tests.support.servers.command_line import call_command
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)

@@ -11,13 +11,13 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
 from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
 from services.notify import queries, store
+from services.notify.contact_and_case_client import DirectoryUnavailable
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import DirectoryUnavailable
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.escalations import commands, digests
 from services.notify.escalations.digests import Mornings
@@ -86,9 +86,7 @@ def received_by(notify_database):
 def open_offices(database, at=None):
     """Send the messages that wait for a working morning, for all mornings up to the time `at`. Without it, these are
     the mornings of the next ten days."""
-    scheduled_events.run_due(
-        database, "notify", WORK_DIGEST, digests.send, at or datetime.now(UTC) + timedelta(days=10)
-    )
+    job_scheduler.run_due(database, "notify", WORK_DIGEST, digests.send, at or datetime.now(UTC) + timedelta(days=10))
 
 
 def escalate(database, event=ESCALATED, times=1):

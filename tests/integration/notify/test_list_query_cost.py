@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.progress import queries as progress
 from services.identity.push_endpoints import commands as endpoints

@@ -23,8 +23,8 @@ from contracts.envelope import Envelope
 from contracts.events import CodeIssued, SecurityChanged
 from onehall.local.fakes import sms_provider
 from services.notify import commands, store
-from services.notify.api_client import ApiUnavailable
 from services.notify.deliveries import NOTIFICATION
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.locales import LOCALES
 from services.notify.otp_client import AddressTaken, Code, CodeClient, MandateRequest
 from services.notify.preferences import commands as preferences

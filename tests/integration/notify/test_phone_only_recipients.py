@@ -17,8 +17,8 @@ from services.notify import store
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import NOTIFICATION_CHANNELS
 from services.notify.rendering import CaseState
-from services.notify.sender.claims import Claim
 from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.delivery_attempt_types import Claim
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.sms_provider import Sms
 

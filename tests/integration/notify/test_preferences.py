@@ -15,7 +15,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Database
 from contracts.errors import InvalidInput, NotFound
 from services.notify import delivery_tracking, store
@@ -28,7 +28,7 @@ from services.notify.preferences import digests
 from services.notify.preferences.topics import ACTION, DIGEST, IN_WORK_DIGEST, OPTIONAL, TOPIC_OF_EVENT, TOPICS
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import Notifications
-from services.notify.sender.digests import Digests
+from services.notify.sender.digest_rendering import Digests
 from tests.support.fakes.mail_delivery import MAX_BATCH_SIZE, Directory, MailServer, Office, text_of
 from tests.support.servers.processes import SLOW
 
@@ -81,7 +81,7 @@ class PreferencesHarness(Office):
 
     def let_digests_come(self) -> None:
         later = datetime.now(UTC) + timedelta(days=8)
-        scheduled_events.run_due(
+        job_scheduler.run_due(
             self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), later
         )
         self.send_due()

@@ -17,10 +17,10 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from contracts.actors import Actor
 from services.notify import delivery_tracking, store
+from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates import store as texts
 from services.notify.custom_templates.cache import TTL_SECONDS, TemplateCache
 from services.notify.custom_templates.store import Text
-from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
 from services.notify.locales import LOCALES
 from services.notify.sender import rejected_templates

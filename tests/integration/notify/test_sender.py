@@ -22,8 +22,8 @@ from services.notify.domain import MAIL
 from services.notify.preferences import commands as preferences
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
-from services.notify.sender.claims import Outcome
 from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.delivery_attempt_types import Outcome
 from services.notify.sender.provider_failover import MAX_INTERRUPTED
 from services.notify.sender.worker import MAX_CLAIMED_EACH, DeliverySender
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of

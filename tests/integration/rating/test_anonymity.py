@@ -13,13 +13,13 @@ import pytest
 from pydantic import SecretStr
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.runtime.service import ANONYMOUS
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
-from services.rating.encounters import anonymous_replies, closed_cases
+from services.rating.encounters import anonymous_author_access, case_rating_commands
 from services.rating.rectifications import anonymous_follow_up
 from services.rating.rectifications import commands as rectifications
 from tests.support.rating.encounters import MORNING, Case
@@ -102,7 +102,7 @@ class City:
 
         with self.database.transaction() as session:
             last = session.execute(text("SELECT coalesce(max(id), 0) FROM outbox")).scalar_one()
-        scheduled_events.run_due(self.database, "rating", anonymous_follow_up.ASK, send_follow_up, now)
+        job_scheduler.run_due(self.database, "rating", anonymous_follow_up.ASK, send_follow_up, now)
         with self.database.transaction() as session:
             found = "SELECT CAST(body AS jsonb) -> 'data' ->> 'account' FROM outbox WHERE id > :last"
             return list(session.execute(text(found), {"last": last}).scalars())
@@ -228,11 +228,15 @@ def test_what_is_held_back_names_nobody_and_no_department(rating_database):
     city.sleep(rpc_secret=SecretStr("another secret"))
     assert city.ratings() == []
     with city.database.transaction() as session:
-        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        assert (
+            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        )
     city.sleep()
     assert [rating.comment for rating in city.ratings()] == [words]
     with city.database.transaction() as session:
-        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        assert (
+            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        )
 
 
 def test_anonymity_set_is_per_department(rating_database):
@@ -338,7 +342,7 @@ def test_anonymous_rating_and_its_answer_publish_no_event(city):
     city.settle()
     assert events() == before
     with city.database.transaction() as session:
-        response = anonymous_replies.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
+        response = anonymous_author_access.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
     assert response["answers"] == ["We are sorry.", "There is a second window now."]
     assert response["actions"] == ["satisfied", "dissatisfied"]
 
@@ -390,7 +394,9 @@ def test_who_has_rated_is_reminded_like_who_has_not(city):
     rater, other = city.cases[:2]
     city.rate(rater)
     with city.database.transaction() as session:
-        planned = session.execute(text("SELECT key FROM schedule WHERE name = :name"), {"name": closed_cases.REMINDER})
+        planned = session.execute(
+            text("SELECT key FROM schedule WHERE name = :name"), {"name": case_rating_commands.REMINDER}
+        )
         assert {rater.number, other.number} <= set(planned.scalars())
 
 
@@ -441,7 +447,10 @@ def test_author_can_change_the_rating_for_a_day(city):
     with pytest.raises(RatingStands):
         case.change(SUBMITTED, 5)
     with city.database.transaction() as session:
-        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == "better"
+        assert (
+            anonymous_author_access.get_anonymous_rating(rating_transaction(session), given["code"])["comment"]
+            == "better"
+        )
 
 
 def test_whoever_has_the_code_of_the_case_leaves_no_account(city):

@@ -15,7 +15,7 @@ from sqlalchemy import text
 
 from chassis.migrate import migrate
 from services.rating.domain import RatedCase
-from services.rating.encounters import anonymous_replies
+from services.rating.encounters import anonymous_author_access
 from services.rating.encounters.anonymous_store import hash_of
 from services.rating.store import insert_invitation
 from tests.support.rating.clock import NOW
@@ -244,7 +244,7 @@ def test_migrated_ratings_keep_only_common_attributes(old_database, people):
     for each in people:
         with old_database.transaction() as session:
             assert (
-                anonymous_replies.get_anonymous_rating(rating_transaction(session), each["code"])["comment"]
+                anonymous_author_access.get_anonymous_rating(rating_transaction(session), each["code"])["comment"]
                 == each["words"]
             )
 

@@ -11,13 +11,13 @@ from itertools import count
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from contracts.events import CaseClosed
 from services.rating import queries
-from services.rating.encounters import closed_cases
+from services.rating.encounters import case_rating_commands
 from services.rating.statistics.queries import get_released
 from tests.support.rating.nightly_jobs import NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
@@ -54,7 +54,7 @@ def create_case(citizen, **fields):
 def rate(rating_database):
     def rate_case(actor, case, score=5, comment=None):
         with rating_database.transaction() as session:
-            return closed_cases.rate_case(rating_transaction(session, actor, NOW), case, score, comment)
+            return case_rating_commands.rate_case(rating_transaction(session, actor, NOW), case, score, comment)
 
     return rate_case
 
@@ -66,7 +66,7 @@ def close(rating_database):
         closed = CaseClosed(**fields, decision="approved")
         envelope = Envelope(id="e", sequence=4, time=NOW, channel="web", actor="officer", data=closed)
         with rating_database.transaction() as session:
-            closed_cases.invite_to_rate(rating_transaction(session, now=NOW), envelope)
+            case_rating_commands.invite_to_rate(rating_transaction(session, now=NOW), envelope)
 
     return handle_case_closed
 
@@ -140,9 +140,9 @@ def wait(rating_database):
         """Let this much time pass, and send the reminders that are due then, as the service does."""
 
         def remind(session, due):
-            closed_cases.remind_to_rate(rating_transaction(session, now=NOW + time), due)
+            case_rating_commands.remind_to_rate(rating_transaction(session, now=NOW + time), due)
 
-        while scheduled_events.run_due(rating_database, "rating", closed_cases.REMINDER, remind, NOW + time):
+        while job_scheduler.run_due(rating_database, "rating", case_rating_commands.REMINDER, remind, NOW + time):
             pass
 
     return wait

@@ -16,7 +16,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated
 from contracts.events import CaseClosed
-from services.rating.encounters import closed_cases
+from services.rating.encounters import case_rating_commands
 from services.rating.encounters.commands import save_encounter
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters
@@ -145,13 +145,13 @@ def test_counting_a_case_and_its_rating_is_idempotent(rating_database, departmen
     for _ in range(2):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, now=NOW)
-            closed_cases.invite_to_rate(tx, closed)
+            case_rating_commands.invite_to_rate(tx, closed)
             save_encounter(tx, closed)
     for score in (2, 5):
         try:
             with rating_database.transaction() as session:
                 tx = rating_transaction(session, citizen, NOW)
-                closed_cases.rate_case(tx, case | {"status": "closed"}, score, None)
+                case_rating_commands.rate_case(tx, case | {"status": "closed"}, score, None)
         except CaseAlreadyRated:
             assert score == 5
     found = counted("month", "item", "channel")
@@ -163,7 +163,7 @@ def test_counting_a_case_and_its_rating_is_idempotent(rating_database, departmen
 def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_database, department, counted):
     citizen, case = case_of(department)
     with rating_database.transaction() as session:
-        closed_cases.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
+        case_rating_commands.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
     later = {"number": case["number"], "item": case["item"], "encounter": 9, "month": date(2026, 5, 1), "hall": "north"}
     with rating_database.transaction() as session:
         before, opinion = (opinion_of(department, score, **later) for score in (3, 5))

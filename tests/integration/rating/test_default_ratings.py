@@ -9,9 +9,9 @@ import pytest
 from pydantic import ValidationError
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from services.rating import default_ratings
-from services.rating.encounters.closed_cases import REMINDER
+from services.rating.encounters.case_rating_commands import REMINDER
 from services.rating.settings import RatingSettings
 from services.rating.statistics.queries import get_figures
 from tests.support.rating.encounters import MORNING, Case
@@ -50,7 +50,7 @@ class City:
             if due.key == case.number:
                 default_ratings.count_unrated(rating_transaction(session, now=case.now, **RULE), due)
 
-        scheduled_events.run_due(self.database, "rating", default_ratings.DEFAULT, count, case.now)
+        job_scheduler.run_due(self.database, "rating", default_ratings.DEFAULT, count, case.now)
 
     def counted(self):
         """Return the public statistics of each region after the next night: how many cases count by default, how many
@@ -121,7 +121,7 @@ def test_reopened_case_gets_no_default_rating_until_decided_again(city, waited):
     city.pass_days(case, DAYS)
     assert city.counted()[WITH_RULE][0] == 0
     with city.database.transaction() as session:
-        assert scheduled_events.time_of(session, REMINDER, case.number) is None
+        assert job_scheduler.time_of(session, REMINDER, case.number) is None
     city.hear(case, CLOSED + 2)
     city.pass_days(case, DAYS)
     assert city.counted()[WITH_RULE][0] == 1

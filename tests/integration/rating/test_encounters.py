@@ -15,7 +15,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands
 from services.rating import queries
-from services.rating.encounters import closed_cases
+from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands
 from services.rating.rectifications.queries import get_rectification
 from tests.support.rating.encounters import HALL, MORNING, Case
@@ -54,7 +54,7 @@ def opinions(monkeypatch):
     def follow(tx, opinion, before=None):
         followed_up.append((opinion, before))
 
-    monkeypatch.setattr(closed_cases, "follow", follow)
+    monkeypatch.setattr(case_rating_commands, "follow", follow)
     monkeypatch.setattr(encounter_commands, "follow", follow)
     return followed_up
 
@@ -63,7 +63,7 @@ def rate_closing(case, score=5):
     """Rate the closing of the case with the method that the API of the first release calls."""
     with case.database.transaction() as session:
         tx = rating_transaction(session, case.citizen, case.now)
-        return closed_cases.rate_case(tx, case.facts | {"status": "closed"}, score, None)
+        return case_rating_commands.rate_case(tx, case.facts | {"status": "closed"}, score, None)
 
 
 def rated(case, actor=None):
@@ -298,7 +298,9 @@ def test_a_closing_that_is_rated_as_in_the_first_release_counts_in_its_hall(rati
     case.at_counter = {CLOSED}
     case.hear(CLOSED)
     with rating_database.transaction() as session:
-        closed_cases.rate_case(rating_transaction(session, case.citizen), case.facts | {"status": "closed"}, 4, None)
+        case_rating_commands.rate_case(
+            rating_transaction(session, case.citizen), case.facts | {"status": "closed"}, 4, None
+        )
     pass_night(rating_database, MORNING + NIGHT)
     assert counted(case.facts["department"]) == {HALL: (1, 1)}
     case.change(CLOSED, 5)

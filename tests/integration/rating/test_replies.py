@@ -12,7 +12,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.persons.sender_lookup import find_sender
-from services.notify.rating_invitations import find_invitation
+from services.notify.rating_invitation_lookup import find_invitation
 
 API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))
 

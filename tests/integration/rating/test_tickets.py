@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.rating.tickets import commands, queries, staff_names, store
@@ -79,7 +79,7 @@ def pass_time(rating_database):
             if due.key == ticket.id:
                 commands.reach_limit(rating_transaction(session, now=until), due)
 
-        scheduled_events.run_due(rating_database, "rating", commands.limit_of(ticket.kind), reach, until)
+        job_scheduler.run_due(rating_database, "rating", commands.limit_of(ticket.kind), reach, until)
         with rating_database.transaction() as session:
             return store.load(session, ticket.id).due_stage
 

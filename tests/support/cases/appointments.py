@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from services.cases import commands

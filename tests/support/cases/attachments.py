@@ -17,7 +17,7 @@ from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.rpc.calls import Call
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import begin_upload, commands, queries, reusable_files
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped

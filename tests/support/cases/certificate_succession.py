@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 from contracts.actors import Actor
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.results import commands as results
 from services.cases.results import queries
 from tests.support.cases.transactions import SHIPPED, opened

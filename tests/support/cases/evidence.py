@@ -8,14 +8,14 @@ from functools import partial
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
-from services.cases.evidence.case_events import LIMIT
+from services.cases.evidence.source_requests_and_history import LIMIT
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
 CATALOGUE = shipped()
@@ -88,7 +88,7 @@ class Hall:
         """Run everything that is scheduled for cases up to the time `at`, as the service does. So time limits that end
         before then pass."""
         handler = partial(self._pass_limit, at)
-        while scheduled_events.run_due(self.database, "cases", LIMIT, handler, at) == scheduled_events.BATCH:
+        while job_scheduler.run_due(self.database, "cases", LIMIT, handler, at) == job_scheduler.BATCH:
             pass
 
     def _pass_limit(self, at, session, due):

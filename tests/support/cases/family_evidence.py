@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from functools import partial
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases import store as cases
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
-from services.cases.evidence import applicant_decisions, consent, recheck
+from services.cases.evidence import applicant_decisions, consent, corrected_form_recheck
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries as evidence_queries
 from services.cases.workflow.permissions import ANY_VERSION
@@ -105,10 +105,9 @@ class Family(Birth):
             deadline_timers.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
 
         while (
-            scheduled_events.run_due(self.database, "cases", deadline_timers.CLOCK, pass_time, at)
-            == scheduled_events.BATCH
+            job_scheduler.run_due(self.database, "cases", deadline_timers.CLOCK, pass_time, at) == job_scheduler.BATCH
         ):
             pass
 
     def recheck(self):
-        recheck.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))
+        corrected_form_recheck.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))

@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import commands as attachments
 from services.cases.attachments.begin_upload import begin_attachment
 from services.cases.catalogue.yaml_loader import shipped

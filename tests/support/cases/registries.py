@@ -18,13 +18,13 @@ from contracts.evidence import ANSWER_SCOPE
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from services.cases import commands as case_commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import store as evidence_store
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.registries.answer_delivery import deliver
 from services.cases.registries.worker import RegistryWorker
 from services.cases.sources import agreement_commands

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 from contracts.actors import Actor
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.results import commands as results
 from services.cases.results import queries as result_queries
 from services.cases.results.rate_limits import ResultKeys

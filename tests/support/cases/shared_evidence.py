@@ -8,16 +8,16 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import read_folder
 from services.cases.evidence import applicant_decisions, consent, joint_sharing, queries
 from services.cases.evidence import commands as evidence
-from services.cases.evidence.case_events import LEFT, LIMIT
+from services.cases.evidence.source_requests_and_history import LEFT, LIMIT
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_cases
@@ -183,7 +183,7 @@ class Birth:
             evidence.pass_limit(transaction(session, now=at), due)
 
         for name, handler in ((LEFT, ask_for_next), (LIMIT, pass_limit)):
-            while scheduled_events.run_due(self.database, "cases", name, handler, at) == scheduled_events.BATCH:
+            while job_scheduler.run_due(self.database, "cases", name, handler, at) == job_scheduler.BATCH:
                 pass
 
     def history(self, item):

@@ -8,14 +8,14 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.workflow.deadlines import RULES
 from tests.support.cases.transactions import transaction
 
@@ -68,7 +68,7 @@ class Work:
         def handle(session, due):
             deadline_timers.pass_time(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE, rules=RULES), due)
 
-        return scheduled_events.run_due(self.database, "cases", deadline_timers.CLOCK, handle, now)
+        return job_scheduler.run_due(self.database, "cases", deadline_timers.CLOCK, handle, now)
 
     def next_at(self, number):
         with self.database.transaction() as session:

@@ -17,7 +17,7 @@ from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.transaction import Call, Configuration
 from tests.support.factories.id_numbers import new_id_number
 

@@ -20,7 +20,7 @@ from services.identity.account_creation import register_account
 from services.identity.assurance import CHECKED
 from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.transaction import Call, Configuration, Transaction
 
 CITIZENS = {account.username: account for account in demo.ACCOUNTS if not account.roles}

@@ -14,10 +14,10 @@ from sqlalchemy import select, text
 
 from chassis.db.database import Database, Session
 from services.notify import store
-from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
-from services.notify.directory_client import Contact
+from services.notify.contact_and_case_client import Contact
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preference_commands
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries

@@ -16,8 +16,8 @@ from chassis.observability.http_server import serve
 from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from gateway.rpc.calls import Call, result_of
 from gateway.rpc.http_fallback import HttpTransport
-from services.identity.notices.gateway_requests import GatewayRequests
 from services.identity.notices.settings import NoticeSettings
+from services.identity.notices.upstream_and_registry_calls import GatewayRequests
 from tests.support.fakes.json_server import JsonServer
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.servers.processes import SLOW

@@ -26,7 +26,7 @@ from services.identity.counter_presence.domain import TOKEN_TYPE
 from services.identity.encryption import hash_secret
 from services.identity.identifiers.domain import Particulars
 from services.identity.identifiers.vault import Vault
-from services.identity.keys import Keys, LimitKeys
+from services.identity.key_derivation import Keys, LimitKeys
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.oauth.clients import client_assertion

@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import select, text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.errors import NotFound, SignInRefused
 from services.identity.account_recovery import dispute_change, ownership_proof, password_reset, waiting_period
@@ -91,9 +91,7 @@ class Owner:
         def handler(session: Any, due: Any) -> None:
             waiting_period.on_ready(self.driver.tx(session), due)
 
-        return scheduled_events.run_due(
-            self.driver.database, "identity", waiting_period.READY, handler, self.driver.now
-        )
+        return job_scheduler.run_due(self.driver.database, "identity", waiting_period.READY, handler, self.driver.now)
 
     def security_notices(self) -> list[dict[str, Any]]:
         """Return the notices about the security of the account that this person gets, in their order."""

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from services.notify.bulletins import commands, files, queries, validation
 from services.notify.bulletins.public_search import Filters
@@ -56,7 +56,7 @@ class Office:
 
     def run_due(self, now):
         handler = lambda session, due: commands.publish(session, due, now)  # noqa: E731
-        scheduled_events.run_due(self.database, "notify", commands.PUBLISH, handler, now)
+        job_scheduler.run_due(self.database, "notify", commands.PUBLISH, handler, now)
 
     def listed(self, **filters):
         found = Filters(**{"department": self.name} | filters)

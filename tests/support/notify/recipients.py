@@ -10,14 +10,14 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.db.database import Database
 from contracts.actors import Actor
 from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as preferences
@@ -25,7 +25,7 @@ from services.notify.preferences import digests
 from services.notify.preferences.topics import DIGEST
 from services.notify.rendering import CaseState
 from services.notify.sender.content_lookup import Notifications
-from services.notify.sender.digests import Digests
+from services.notify.sender.digest_rendering import Digests
 from tests.support.fakes.mail_delivery import Office
 
 OFFICER = Actor("an-officer", "web", roles=("officer",), department="civil-affairs")
@@ -201,9 +201,7 @@ class Town(Office):
         self.send_digests(datetime.now(UTC) + timedelta(days=8))
 
     def send_digests(self, now: datetime) -> None:
-        scheduled_events.run_due(
-            self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), now
-        )
+        job_scheduler.run_due(self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), now)
         self.deliver()
 
     def print_letters(self) -> list[dict[str, Any]]:

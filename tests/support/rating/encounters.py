@@ -9,7 +9,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import EVENT_OF_TYPE
 from services.rating.encounters import commands, queries
-from services.rating.encounters.closed_cases import invite_to_rate, wait_for_decision
+from services.rating.encounters.case_rating_commands import invite_to_rate, wait_for_decision
 from services.rating.encounters.coercion_flags import Origin
 from tests.support.rating.transactions import rating_transaction
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import Actor
 from services.rating.messages import actions, queries, submission
 from services.rating.messages.events import emit_escalated
@@ -71,8 +71,8 @@ class Hall:
         def separate(session, due):
             actions.restore_limit(rating_transaction(session, now=self.now), due)
 
-        scheduled_events.run_due(self.database, "rating", actions.SEPARATED, separate, self.now)
+        job_scheduler.run_due(self.database, "rating", actions.SEPARATED, separate, self.now)
         for _ in range(days):
             self.now += DAY
-            scheduled_events.run_due(self.database, "rating", "message-limit", reach, self.now)
-            scheduled_events.run_due(self.database, "rating", actions.SILENCE, be_silent, self.now)
+            job_scheduler.run_due(self.database, "rating", "message-limit", reach, self.now)
+            job_scheduler.run_due(self.database, "rating", actions.SILENCE, be_silent, self.now)

@@ -13,7 +13,7 @@ import psycopg2
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from onehall.local.platform import Platform
 from services.rating import nightly_jobs
 from services.rating.statistics.counters import FACTS, Dimensions

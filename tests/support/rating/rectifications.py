@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
@@ -88,7 +88,7 @@ class Office:
 
         for _ in range(days):
             self.now += DAY
-            scheduled_events.run_due(self.database, "rating", commands.LIMIT, reach, self.now)
+            job_scheduler.run_due(self.database, "rating", commands.LIMIT, reach, self.now)
 
     def step_counts(self):
         """Return how many steps of rectifications are counted for the department, by their kinds. Those that are 0 are

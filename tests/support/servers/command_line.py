@@ -11,7 +11,7 @@ from contextlib import redirect_stderr, redirect_stdout
 import pytest
 
 from cli.__main__ import main
-from cli.common.platform import operator_settings
+from cli.common.settings_and_databases import operator_settings
 
 
 def call_command(environment: Mapping[str, str], *arguments: str) -> tuple[int, str, str]:

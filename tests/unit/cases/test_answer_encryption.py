@@ -10,7 +10,7 @@ from joserfc.jwk import ECKey
 
 from chassis.crypto.encryption import DecryptionError
 from departments.answers import sealed
-from services.cases.evidence.answer_keys import AnswerKeys
+from services.cases.evidence.bus_encryption_keys import AnswerKeys
 
 OLD, NEW = "A" * 43, "B" * 43
 PAYLOAD = {"result": "provided", "fields": {"full_name": "刘建国"}}

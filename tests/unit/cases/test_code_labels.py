@@ -2,7 +2,7 @@
 
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.code_labels import get_names
-from services.cases.cross_region.places import read
+from services.cases.cross_region.office_directory import read
 
 
 def test_codes_have_names_and_unknown_ones_are_left_out() -> None:

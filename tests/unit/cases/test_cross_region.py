@@ -8,13 +8,13 @@ from chassis.domain.places import InvalidPlacesFile
 from contracts.actors import Actor
 from contracts.errors import NotFiledHere
 from services.cases import code_labels, commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import contacts, domain, places
+from services.cases.cross_region import contacts, domain, office_directory
 from services.cases.workflow.actions import act, allowed_actions
 from services.cases.workflow.case import Case
 
-DIRECTORY = places.read()
+DIRECTORY = office_directory.read()
 CATALOGUE = shipped()
 GUANGAN = "511602"
 
@@ -148,7 +148,7 @@ def test_invalid_directory_file_is_rejected(tmp_path, text):
     file = tmp_path / "places.yaml"
     file.write_text(text)
     with pytest.raises(InvalidPlacesFile):
-        places.read(file)
+        office_directory.read(file)
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_invalid_directory_file_is_rejected(tmp_path, text):
     ],
 )
 def test_region_has_its_current_name(region, name):
-    assert places.Places().name_of(region)["zh-Hans"] == name
+    assert office_directory.Places().name_of(region)["zh-Hans"] == name
 
 
 def test_a_department_is_reached_by_its_own_number_or_by_that_of_the_nearest_hall():
@@ -184,7 +184,7 @@ def test_a_contact_that_cannot_be_shown_in_every_language_is_refused(wrong, tmp_
     file = tmp_path / "places.yaml"
     file.write_text(f'halls: {{}}\noffices:\n  - {{department: a, region: "511602", {wrong}}}\n', encoding="utf-8")
     with pytest.raises(InvalidPlacesFile):
-        places.read(file)
+        office_directory.read(file)
 
 
 def test_a_department_chooses_from_its_own_regions_and_their_halls():
@@ -196,4 +196,4 @@ def test_a_department_chooses_from_its_own_regions_and_their_halls():
     assert code_labels.list_places(DIRECTORY, "civil-affairs", "500103")["regions"].keys() == {"500103"}
     # staff of a department without an office in the list may work everywhere
     assert set(code_labels.list_places(DIRECTORY, "another")["halls"]) == set(DIRECTORY.halls)
-    assert code_labels.list_places(places.Places(), "another") == {"regions": {}, "halls": {}}
+    assert code_labels.list_places(office_directory.Places(), "another") == {"regions": {}, "halls": {}}

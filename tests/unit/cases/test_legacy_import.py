@@ -18,7 +18,7 @@ from services.cases.legacy_import.conversion import convert
 from services.cases.legacy_import.export_reader import read
 from services.cases.legacy_import.form_answers import answers_of
 from services.cases.legacy_import.item_matching import ItemMatcher
-from services.cases.legacy_import.open_cases import find_running
+from services.cases.legacy_import.open_case_selection import find_running
 from services.cases.legacy_import.status_mapping import NEGATED, state
 from services.cases.legacy_import.tables import TABLES as COLUMNS
 from services.cases.legacy_import.value_parsers import moment

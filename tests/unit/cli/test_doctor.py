@@ -20,7 +20,7 @@ from chassis.observability import dependency_health, statusz
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.queue_depths import Depths
 from cli.commands import queues
-from cli.common import next_steps, parallel, process_status
+from cli.common import next_steps, parallel_checks, process_status
 from cli.common.findings import Finding
 from cli.common.output import Line, State, print_and_exit
 from cli.common.process_status import ProcessStatus
@@ -115,8 +115,8 @@ def test_hanging_check_times_out_without_blocking_the_others(monkeypatch):
         released.wait(60)
         ended.set()
 
-    monkeypatch.setattr(parallel.queue, "SimpleQueue", RecordingQueue)
-    found = parallel.run_all({"slow": slow, "quick": lambda: "here"}, seconds=0.2)
+    monkeypatch.setattr(parallel_checks.queue, "SimpleQueue", RecordingQueue)
+    found = parallel_checks.run_all({"slow": slow, "quick": lambda: "here"}, seconds=0.2)
     assert not ended.is_set()
     released.set()
     assert round(max(waits), 3) <= 0.2, "it waits no longer than it was told to"

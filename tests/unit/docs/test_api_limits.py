@@ -13,10 +13,10 @@ from gateway.files import multipart, type_detection, upload_streaming, zip_valid
 from gateway.files.errors import FileRefused
 from gateway.files.images import conversion
 from gateway.files.service import refusal
-from gateway.http import server
+from gateway.http import uvicorn_protocol
 from gateway.i18n import CATALOGUES
 from gateway.problems import describe_error
-from gateway.web import csrf
+from gateway.web import csrf_and_security_headers
 from services.cases import validation
 from services.cases.attachments import domain as attachments
 from services.cases.casework import notes
@@ -35,8 +35,8 @@ KB, MB, MILLION = 2**10, 2**20, 10**6
 UNPACKED = (zip_validation.MAX_UNPACKED // MB, zip_validation.MAX_RATIO, zip_validation.MAX_ENTRIES)
 PIXELS = (type_detection.MAX_PIXELS_SENT // MILLION, type_detection.MAX_PIXELS // MILLION)
 ROWS: dict[str, tuple[int | Rule, ...]] = {
-    "body, without files": (csrf.MAX_BODY,),
-    "headers": (csrf.MAX_HEADERS // KB, server.MAX_NON_BODY_BYTES // KB),
+    "body, without files": (csrf_and_security_headers.MAX_BODY,),
+    "headers": (csrf_and_security_headers.MAX_HEADERS // KB, uvicorn_protocol.MAX_NON_BODY_BYTES // KB),
     "a form, a draft's answers, or `granted`": (validation.MAX_BYTES // KB, validation.MAX_BYTES, validation.MAX_DEPTH),
     "drafts of a person": (MAX_DRAFTS,),
     "a `note`": (validation.MAX_NOTE,),

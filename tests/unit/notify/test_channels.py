@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from gateway.api.cases.delivery_status_schemas import SentMessage
+from gateway.api.cases.notification_status_schemas import SentMessage
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.inbound import sms_callbacks as gateway_callbacks
 from gateway.pages.admin import notification_templates
 from services.notify import receipt_callbacks
+from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates.commands import EDITABLE_CHANNELS
-from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, Channel
 from services.notify.settings import NotifySettings
 

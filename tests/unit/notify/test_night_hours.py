@@ -10,7 +10,7 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from services.notify.preferences.topics import AUTOMATIC, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
-from services.notify.sender.claims import Claim
+from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.night_hours import NEVER, Night, require_hours
 from services.notify.sender.quiet_hours import NIGHT, QUIET, Quiet, require_awake
 

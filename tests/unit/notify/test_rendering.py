@@ -12,7 +12,7 @@ from contracts import security
 from contracts.events import EVENTS
 from gateway.i18n import CATALOGUES
 from services.notify.account_rendering import render_code, render_security, render_security_mail
-from services.notify.bulletins.rendering import texts_of_change
+from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.domain import Form
 from services.notify.escalation_rendering import render_work
 from services.notify.preferences import topics

@@ -18,7 +18,7 @@ from services.cases.catalogue.chinese_scripts import to_simplified, to_tradition
 from services.cases.catalogue.data_import.cells import ROUNDED, bare_number, folded, plain_code, word
 from services.cases.catalogue.data_import.footers import FOOTER, is_footer
 from services.cases.catalogue.data_import.table_reader import BrokenTable, Row, tables
-from services.cases.catalogue.departments import department_of
+from services.cases.catalogue.department_codes import department_of
 from services.cases.catalogue.errors import ItemError
 
 COLUMNS: Final = {

@@ -27,9 +27,9 @@ from services.cases.catalogue.result_fields import (
     schema_of_granted,
     stated_in,
 )
-from services.cases.catalogue.validation import fetched_documents, known_questions, steps
-from services.cases.catalogue.validation.cycles import shortest_cycle
+from services.cases.catalogue.validation import fetched_documents, redundant_questions, steps
 from services.cases.catalogue.validation.error_messages import ARROW, localize
+from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
 LocalizedText = dict[str, str]
@@ -228,7 +228,7 @@ def _errors_of_form(description: dict[str, Any]) -> Iterator[tuple[str, Localize
         cycle := shortest_cycle(conditions)
     ):
         yield "$.form", localize("condition-circle", path=ARROW.join([*cycle, cycle[0]]))
-    for name, fact in known_questions.find_unmarked(description):
+    for name, fact in redundant_questions.find_unmarked(description):
         yield f"$.form.properties.{name}", localize("known", fact=fact)
     for name, field in form["properties"].items():
         yield from _errors_of_field(f"$.form.properties.{name}", name, field, form)

@@ -13,7 +13,7 @@ from services.cases import validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
-from services.cases.catalogue.validation.cycles import shortest_cycle
+from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
 Description = Mapping[str, Any]
 

@@ -7,8 +7,8 @@ from typing import Any
 
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.errors import ItemError
-from services.cases.catalogue.validation import error_messages, item_rules, joint_items, proofs
-from services.cases.catalogue.validation.proofs import ProofGraph
+from services.cases.catalogue.validation import circular_and_strange_proofs, error_messages, item_rules, joint_items
+from services.cases.catalogue.validation.circular_and_strange_proofs import ProofGraph
 
 
 def errors_of(new_versions: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]] = ()) -> list[ItemError]:
@@ -28,7 +28,7 @@ def _errors_across_items(all_items: list[dict[str, Any]], first: frozenset[str])
     return sorted(
         [
             *_differing(all_items, known),
-            *proofs.errors_of(graph, first),
+            *circular_and_strange_proofs.errors_of(graph, first),
             *joint_items.errors_of(all_items),
             *_never_held(all_items),
         ]

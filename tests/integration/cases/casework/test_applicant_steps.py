@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases import commands
-from services.cases.application import Application
-from services.cases.casework import awaited_steps, deadline_timers
+from services.cases.application_payload import Application
+from services.cases.casework import applicant_step_reminders, deadline_timers
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.lists import worklist
 from services.cases.overview import at_counter
@@ -52,9 +52,14 @@ class Paying(Visited):
         """Run the scheduled notice, and return when it was due."""
         taken = text("DELETE FROM schedule WHERE name = :name AND key = :number RETURNING due_at, data")
         with self.database.transaction() as session:
-            row = session.execute(taken, {"name": awaited_steps.STEP, "number": self.number}).one_or_none()
+            row = session.execute(taken, {"name": applicant_step_reminders.STEP, "number": self.number}).one_or_none()
         if row:
-            self.do(SYSTEM, awaited_steps.notify, Due(self.number, row.due_at, json.loads(row.data)), at=row.due_at)
+            self.do(
+                SYSTEM,
+                applicant_step_reminders.notify,
+                Due(self.number, row.due_at, json.loads(row.data)),
+                at=row.due_at,
+            )
         return row and row.due_at
 
     def work(self, shown=None):

@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.case_systems import commands as systems
 from services.cases.case_systems.queries import get_systems
 from services.cases.catalogue import cache, store
@@ -280,7 +280,7 @@ def run_scheduled_moves(office) -> None:
     def handle(session, due):
         systems.continue_moving(transaction(session, now=due.due_at + timedelta(seconds=1)), due)
 
-    while scheduled_events.run_due(office.database, "cases", systems.MOVE, handle, NOW + timedelta(days=1)):
+    while job_scheduler.run_due(office.database, "cases", systems.MOVE, handle, NOW + timedelta(days=1)):
         pass
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted

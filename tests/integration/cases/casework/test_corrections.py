@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.local.fakes.virus_scanner import EICAR

@@ -11,11 +11,11 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from sqlalchemy import text
 
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.cases.transactions import opened, transaction
@@ -66,7 +66,7 @@ class Office:
             deadline_timers.recount_from_history(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
             done.add(due.key)
 
-        scheduled_events.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
+        job_scheduler.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
         return done
 
     def due(self, number):

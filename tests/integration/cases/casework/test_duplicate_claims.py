@@ -13,7 +13,7 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import NotPermitted
 from services.cases import commands, queries
 from services.cases import store as cases
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries

@@ -11,7 +11,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -25,10 +25,10 @@ from contracts.errors import (
     VersionNeeded,
 )
 from services.cases import commands, queries
-from services.cases.application import Application
-from services.cases.casework import deadline_timers, staff
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
-from services.cases.cross_region.places import Office as RegionalOffice
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers, deadline_timers
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.office_directory import Office as RegionalOffice
 from services.cases.lists import worklist
 from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
@@ -68,7 +68,7 @@ class Office:
     def give(self, item="elderly-card"):
         """File a case, and assign it to the system."""
         number = self.file(item)
-        self.do(self.system, staff.remember)
+        self.do(self.system, assignable_officers.remember)
         details = {"to": self.system.subject}
         self.do(self.officer, commands.act_on_case, number, "assign", details=details, versions="*")
         return number
@@ -447,7 +447,7 @@ def test_an_act_costs_three_statements_more(office):
 
     # names and the time of the last call are written once in a while
     office.act(office.give(), "accept", idempotency_key="20")
-    office.do(office.officer, staff.remember)
+    office.do(office.officer, assignable_officers.remember)
     by_officer = accept(office.file(), office.officer, commands.act_on_case, versions="*")
     by_system = accept(
         office.give(), office.system, officials.act_for_official, OUYANG, versions="*", idempotency_key="21"

@@ -11,7 +11,7 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged, VersionNeeded
 from services.cases import commands as case_commands
 from services.cases import queries as case_queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.standard_texts import commands, queries, store
 from services.cases.standard_texts.demo import seed_texts
 from tests.support.cases.transactions import SHIPPED, opened

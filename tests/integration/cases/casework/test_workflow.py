@@ -16,9 +16,9 @@ from chassis.util.pagination import encode
 from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, store
-from services.cases.casework import deadline_timers, notes, staff
-from services.cases.cross_region import places
-from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
+from services.cases.casework import assignable_officers, deadline_timers, notes
+from services.cases.cross_region import office_directory
+from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.progress import queries as progress
 from services.cases.workflow import states
@@ -108,8 +108,8 @@ def given(database, number):
 def test_assigning_a_case_notifies_the_assignee_and_claiming_does_not(work, cases_database):
     number = work.submit()
     with cases_database.transaction() as session:
-        staff.remember(transaction(session, COLLEAGUE, NOW))
-        staff.remember(transaction(session, OFFICER, NOW))
+        assignable_officers.remember(transaction(session, COLLEAGUE, NOW))
+        assignable_officers.remember(transaction(session, OFFICER, NOW))
     work.act(number, OFFICER, "claim")
     work.act(number, OFFICER, "release", versions="*")
     work.act(number, OFFICER, "assign", details={"to": "dan"}, versions="*")
@@ -117,7 +117,9 @@ def test_assigning_a_case_notifies_the_assignee_and_claiming_does_not(work, case
     work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
     work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
     assert given(cases_database, number) == ["erin"]
-    work.act(number, OFFICER, "transfer", details={"to": "market-regulation"}, versions="*", places=places.read())
+    work.act(
+        number, OFFICER, "transfer", details={"to": "market-regulation"}, versions="*", places=office_directory.read()
+    )
     assert given(cases_database, number) == ["erin", "market-regulation"]
 
 
@@ -126,12 +128,12 @@ def test_a_case_is_given_to_a_colleague_of_the_department_only(work, cases_datab
     version = work.act(number, CLERK, "accept")["sequence"]
     with cases_database.transaction() as session:
         for officer in (COLLEAGUE, FOREIGNER, CLERK):
-            staff.remember(transaction(session, officer, NOW))
+            assignable_officers.remember(transaction(session, officer, NOW))
     for stranger in ("eve", "carol", "nobody"):
         with pytest.raises(InvalidInput):
             work.act(number, OFFICER, "assign", details={"to": stranger}, versions=[version])
     with cases_database.transaction() as session:
-        staff.remember(transaction(session, replace(OFFICER, subject=work.citizen.subject), now=NOW))
+        assignable_officers.remember(transaction(session, replace(OFFICER, subject=work.citizen.subject), now=NOW))
     with pytest.raises(InvalidInput):
         # nobody can work on a case of their own
         work.act(number, OFFICER, "assign", details={"to": work.citizen.subject}, versions=[version])
@@ -339,8 +341,8 @@ def test_the_status_of_an_overdue_case_has_the_days_late_and_the_assignee(work, 
     work.pass_time(start_of(date(2026, 3, 10)))
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET due_stage = 0 WHERE number = :early"), {"early": early})
-        staff.remember(transaction(session, OFFICER))
-        staff.save_name(transaction(session, OFFICER), "Li Na")
+        assignable_officers.remember(transaction(session, OFFICER))
+        assignable_officers.save_name(transaction(session, OFFICER), "Li Na")
         notify = Actor("notify", "notify", scopes=("contacts",))
         tx = transaction(session, notify, start_of(date(2026, 3, 11)), calendars=WEEKDAYS_EVERYWHERE)
         statuses = progress.list_standing(tx, [named, unnamed, free, early])
@@ -362,12 +364,12 @@ def test_officers_with_the_same_name_are_distinguished_by_username(work, cases_d
     twins = {OFFICER: "wang.wei", COLLEAGUE: "wangwei2"}
     with cases_database.transaction() as session:
         for officer, username in twins.items():
-            staff.remember(transaction(session, officer))
-            staff.save_name(transaction(session, officer), "王伟", username)
+            assignable_officers.remember(transaction(session, officer))
+            assignable_officers.save_name(transaction(session, officer), "王伟", username)
         tx = transaction(session, COLLEAGUE)
         named = {each["subject"]: each["name"] for each in worklist.list_work(tx, *[None] * 4)["colleagues"]}
-        shown = staff.names_of(tx, [OFFICER.subject])
-        choice = [each["name"] for each in staff.list_colleagues(tx, store.load_case(session, number))]
+        shown = assignable_officers.names_of(tx, [OFFICER.subject])
+        choice = [each["name"] for each in assignable_officers.list_colleagues(tx, store.load_case(session, number))]
         # other tests name the same officers
         session.rollback()
     assert [named[each.subject] for each in twins] == ["王伟 (wang.wei)", "王伟 (wangwei2)"]

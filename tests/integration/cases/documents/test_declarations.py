@@ -9,13 +9,13 @@ import pytest
 from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
-from chassis.db import scheduled_events
+from chassis.db import job_scheduler
 from chassis.domain.calendars import UniformCalendars
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, encryption, queries, store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.catalogue.yaml_loader import shipped
@@ -292,7 +292,7 @@ def test_an_overdue_check_is_recorded_once(office, cases_database):
     office.check(done)
     last = datetime(2026, 3, 30, 15, 59, tzinfo=UTC)
     for now in (last, last + timedelta(minutes=1), last + timedelta(days=9)):
-        scheduled_events.run_due(
+        job_scheduler.run_due(
             cases_database,
             "cases",
             verification.DEADLINE_EVENT,
@@ -313,7 +313,7 @@ def test_an_overdue_check_of_a_locked_case_is_recorded_once(office, cases_databa
         def handle(session, due):
             verification.mark_overdue(transaction(session, now=now, calendars=calendars), due)
 
-        scheduled_events.run_due(cases_database, "cases", verification.DEADLINE_EVENT, handle, now)
+        job_scheduler.run_due(cases_database, "cases", verification.DEADLINE_EVENT, handle, now)
 
     with cases_database.transaction() as session:
         store.lock_case(session, number)

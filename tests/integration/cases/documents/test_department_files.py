@@ -12,7 +12,7 @@ from contracts.actors import WORK_SCOPE, Actor
 from services.cases import commands as case_commands
 from services.cases import store
 from services.cases.attachments import begin_upload, commands
-from services.cases.casework import staff
+from services.cases.casework import assignable_officers
 from services.cases.officials.commands import hand_in_for_official
 from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.support.factories.sample_files import PDF
@@ -34,7 +34,7 @@ class Office(Hall):
         self.give(self.system)
 
     def _remember(self, tx):
-        staff.remember(tx)
+        assignable_officers.remember(tx)
 
     def _act(self, tx, action, **kwargs):
         case_commands.act_on_case(tx, self.number, action, versions="*", **kwargs)

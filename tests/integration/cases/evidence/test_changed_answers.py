@@ -12,12 +12,12 @@ from cli.doctor import manual_repairs
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseDelivered
 from services.cases import store as cases
-from services.cases.case_changes import add_history_entry, lock
 from services.cases.casework import notes
-from services.cases.documents.outstanding import list_lacking
+from services.cases.documents.outstanding_requests import list_lacking
 from services.cases.evidence import applicant_decisions
 from services.cases.evidence import queries as evidence_queries
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
+from services.cases.locking_and_history import add_history_entry, lock
 from services.cases.prefilling import store as prefilling
 from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.evidence import FIELDS, HANDLER, Hall

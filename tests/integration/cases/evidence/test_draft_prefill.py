@@ -6,12 +6,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db.scheduled_events import Due
+from chassis.db.job_scheduler import Due
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import commands, personal_data_export
 from services.cases.drafts import commands as drafts
-from services.cases.drafts import evidence, registry_values
+from services.cases.drafts import evidence, prefill_invalidation
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.domain import TTL
 from services.cases.drafts.evidence import MAX_REQUESTS_PER_DAY
@@ -261,17 +261,19 @@ def test_changing_the_number_clears_prefilled_answers_and_changing_it_back_resto
     family.decide("use")
     base = family.draft()["revision"]
     saved = family.do(
-        registry_values.save_draft, None, {"birth_certificate_number": "Z510000002", "telephone": "1"}, base
+        prefill_invalidation.save_draft, None, {"birth_certificate_number": "Z510000002", "telephone": "1"}, base
     )
     assert dict.fromkeys(FILLED) == {name: saved["changed"][name] for name in FILLED}, "an open page shows it at once"
     assert not FILLED.keys() & family.draft()["form"].keys()
     assert family.draft()["form"]["telephone"] == "1"
-    family.do(registry_values.save_draft, None, {"child_name": "安安"}, None)
-    family.do(registry_values.save_draft, None, {"birth_certificate_number": "Z510000001"}, None)
+    family.do(prefill_invalidation.save_draft, None, {"child_name": "安安"}, None)
+    family.do(prefill_invalidation.save_draft, None, {"birth_certificate_number": "Z510000001"}, None)
     assert family.draft()["form"].items() >= (FILLED | {"child_name": "安安"}).items(), (
         "what was typed since then stays"
     )
-    family.do(registry_values.save_draft, None, {"birth_certificate_number": "Z510000001", "mother_name": None}, None)
+    family.do(
+        prefill_invalidation.save_draft, None, {"birth_certificate_number": "Z510000001", "mother_name": None}, None
+    )
     assert "mother_name" not in family.draft()["form"], "the number has not changed"
 
 

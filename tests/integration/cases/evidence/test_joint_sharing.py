@@ -13,10 +13,10 @@ from contracts.actors import Mandate
 from contracts.errors import NotFound
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.evidence import consent, fetchable_documents, queries, store
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.joint_parts import store as joint_cases
 from tests.support.cases.shared_evidence import (
     CARD,

@@ -20,9 +20,9 @@ from onehall.local.fakes.population_registry import Register
 from services.cases import commands as case_commands
 from services.cases import encryption
 from services.cases import store as case_store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.evidence import applicant_decisions, fetchable_documents, queries
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.registries import commands
 from services.cases.registries.adapter import Result
 from services.cases.registries.commands import LEASE, MAX_EACH

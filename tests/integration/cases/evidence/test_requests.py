@@ -15,11 +15,11 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries, store
-from services.cases.evidence.case_events import LIMIT
+from services.cases.evidence.source_requests_and_history import LIMIT
 from services.cases.results import store as results
 from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, HANDLER, NOW, SOURCE, Hall
 from tests.support.cases.transactions import ID_NUMBER, transaction

@@ -12,7 +12,7 @@ from contracts.envelope import Envelope
 from contracts.events import EvidenceAnswered
 from departments.answers import sealed
 from services.cases.evidence import bus_answers, metrics
-from services.cases.evidence.answer_keys import AnswerKeys
+from services.cases.evidence.bus_encryption_keys import AnswerKeys
 from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, NOW, Hall
 from tests.support.cases.transactions import transaction
 from tests.support.factories.encryption_keys import KEY

@@ -16,7 +16,7 @@ from chassis.domain.working_days import WEEKDAYS, add_days, day_of
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.evidence import applicant_decisions, domain
 from services.cases.evidence import queries as evidence_queries
-from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.workflow import states
 from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family

@@ -17,11 +17,11 @@ from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings
 from services.cases import commands
 from services.cases import store as case_store
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.catalogue.model import ServiceItem
-from services.cases.cross_region import places
+from services.cases.cross_region import office_directory
 from services.cases.lists import export
 from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals
@@ -31,7 +31,7 @@ from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.old_schemas import stored_before
 
-PLACES = places.read()
+PLACES = office_directory.read()
 ITEM = "residence-permit"
 """Its cases have to be accepted within a working day, and decided within seven calendar days."""
 MONDAY = datetime(2026, 3, 2, 2, tzinfo=UTC)

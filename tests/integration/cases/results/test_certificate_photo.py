@@ -9,7 +9,7 @@ import pytest
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
-from services.cases.application import Application
+from services.cases.application_payload import Application
 from services.cases.attachments import commands as attachments
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment

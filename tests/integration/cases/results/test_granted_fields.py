@@ -16,16 +16,16 @@ from contracts.errors import InvalidInput
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases import queries as case_queries
-from services.cases.application import Application
-from services.cases.casework import notes, staff
+from services.cases.application_payload import Application
+from services.cases.casework import assignable_officers, notes
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region import places
+from services.cases.cross_region import office_directory
 from services.cases.drafts import renewal
 from services.cases.encryption import ciphers_of
 from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from services.cases.officials import commands as officials
-from services.cases.results import backfill, granted_fields, numbering, printed_numbers, queries, uniqueness
+from services.cases.results import backfill, granted_fields, number_blind_index, numbering, queries, uniqueness
 from services.cases.results import commands as downloads
 from services.cases.results.rate_limits import ResultKeys
 from tests.support.cases.transactions import SHIPPED, opened, transaction
@@ -47,7 +47,7 @@ class Office:
 
     def do(self, actor, command, *arguments, at=NOW, **more):
         with self.database.transaction() as session:
-            tx = transaction(session, actor, at, self.catalogue, places=places.read())
+            tx = transaction(session, actor, at, self.catalogue, places=office_directory.read())
             return command(tx, *arguments, **more)
 
     def accepted(self, item=REFUND, **answers):
@@ -375,7 +375,7 @@ def test_only_one_of_concurrent_approvals_gets_the_credit_code(office):
 def approve_as_system(office, notice_number):
     system = Actor("insurer", "insurer", department=OFFICER.department, scopes=(WORK_SCOPE,))
     number = office.accepted()
-    office.do(system, staff.remember)
+    office.do(system, assignable_officers.remember)
     office.do(OFFICER, commands.act_on_case, number, "assign", details={"to": system.subject}, versions="*")
     details, official = {"granted": {"amount": "1.00", "notice_number": notice_number}}, {"id": "1", "name": "欧阳明"}
     office.do(system, officials.act_for_official, number, "approve", official, details=details, versions="*")
@@ -409,7 +409,7 @@ def test_staff_find_a_case_by_every_number_of_its_result(office):
     for search in (result["number"], f"No. {refund}-1", result["code"], result["granted"]["notice_number"], invoice):
         assert found_by(office, search) == [refund], search
     assert found_by(office, code.lower()) == [licence]
-    assert office.do(OFFICER, printed_numbers.find_cases, f"统一社会信用代码：{code}") == [licence]
+    assert office.do(OFFICER, number_blind_index.find_cases, f"统一社会信用代码：{code}") == [licence]
     assert found_by(office, code, replace(OFFICER, department="civil-affairs")) == []
     for search in (f"{refund}-2", SHIPPED.get(REFUND).description["example"]["id_number"]):
         assert found_by(office, search) == []
@@ -420,7 +420,7 @@ def test_numbers_are_found_after_key_rotation(office):
     number = office.approved(LICENCE, credit_code=code)
 
     def find(tx):
-        return printed_numbers.find_cases(replace(tx, ciphers=ciphers_of(new_key)), code)
+        return number_blind_index.find_cases(replace(tx, ciphers=ciphers_of(new_key)), code)
 
     assert office.do(OFFICER, find) == []
     try:

@@ -15,8 +15,8 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases import commands
 from services.cases import queries as case_queries
-from services.cases.cross_region import places
-from services.cases.progress import encounters
+from services.cases.cross_region import office_directory
+from services.cases.progress import rateable_encounters
 from services.cases.results import commands as result_commands
 from services.cases.results import domain, queries
 from services.cases.results.rate_limits import VERIFY_IP
@@ -207,7 +207,7 @@ def test_the_tracking_number_is_shown_to_the_applicant_and_is_in_no_event(office
     with office.database.transaction() as session:
         last = case_queries.get_history(transaction(session, office.citizen), number)["items"][-1]
         bodies = session.execute(text("SELECT body FROM outbox WHERE subject = :n"), {"n": number}).scalars().all()
-        served = encounters.get_encounters(transaction(session, office.citizen), number)["encounters"]
+        served = rateable_encounters.get_encounters(transaction(session, office.citizen), number)["encounters"]
     assert last["details"] == {"way": "post", "tracking": "SF12345678"}
     assert not any("SF12345678" in body for body in bodies)
     assert [each["event"] for each in served] == ["case.submitted", "case.closed"], (
@@ -297,7 +297,7 @@ def test_a_revoked_result_verifies_as_revoked_and_cannot_be_downloaded_or_delive
 
 def test_a_result_names_the_department_that_decided(office):
     number = office.submit()
-    office.act(number, "transfer", versions="*", details={"to": "market-regulation"}, places=places.read())
+    office.act(number, "transfer", versions="*", details={"to": "market-regulation"}, places=office_directory.read())
     office.act(number, "accept", CLERK)
     office.act(number, "approve", replace(OFFICER, subject="eve", department="market-regulation"))
     for found in (office.read(number), office.verify(office.read(number)["code"])):

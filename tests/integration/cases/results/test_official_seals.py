@@ -23,7 +23,7 @@ from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
 from onehall.local.fakes import certificate_authority, seal_service
 from services.cases import commands
-from services.cases.results import abandoned_seals, metrics, official_seal_store, official_seals, queries
+from services.cases.results import abandoned_seals, official_seal_metrics, official_seal_store, official_seals, queries
 from services.cases.results import commands as result_commands
 from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import UNDO_WINDOW
@@ -238,8 +238,8 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     assert city.state(number) == {"state": "awaited", "media_type": None, "fault": None}
     measured = city.within(lambda tx: official_seal_store.measure(tx.session, tx.now))
     assert measured[1:] == (1, seal_service.REFUSAL)
-    city.within(lambda tx: metrics.measure(tx.session, tx.now + timedelta(hours=2)))
-    assert metrics.seal_oldest_seconds._value.get() > 7_000
+    city.within(lambda tx: official_seal_metrics.measure(tx.session, tx.now + timedelta(hours=2)))
+    assert official_seal_metrics.seal_oldest_seconds._value.get() > 7_000
 
     city.service.mood = ""
     city.later += timedelta(seconds=10)

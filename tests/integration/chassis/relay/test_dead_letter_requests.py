@@ -7,7 +7,7 @@ import pika
 import pytest
 from sqlalchemy import text
 
-from chassis.messaging import queue_requests
+from chassis.messaging import queue_repair_requests
 from contracts.dead_letters import id_in
 from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseAccepted
@@ -32,7 +32,7 @@ def settle(cases_database, subscription):
 
     def ask(action, events=None):
         with cases_database.transaction() as session:
-            request = queue_requests.settle(session, subscription.queue, action, events)
+            request = queue_repair_requests.settle(session, subscription.queue, action, events)
         return wait_until(f"{action} is done", lambda: done_of(cases_database, request))
 
     return ask
@@ -113,7 +113,7 @@ def test_a_large_redrive_reports_progress_and_delays_no_filter_change(relay, sub
     subscription.go_live()
     add_dead_letters(subscription, *letters)
     with cases_database.transaction() as session:
-        request = queue_requests.settle(session, subscription.queue, "retry", None)
+        request = queue_repair_requests.settle(session, subscription.queue, "retry", None)
     wait_until("some are done", lambda: read("SELECT done FROM queue_requests WHERE id = :id", id=request))
     subscription.change("case.closed")
     wait_until("the filter is changed", lambda: read("SELECT every(until IS NOT NULL) FROM former_filters"))
@@ -129,7 +129,7 @@ def test_a_relay_killed_during_a_redrive_delivers_the_same_event_twice(servers, 
         subscription.go_live()
         add_dead_letters(subscription, letter)
         with cases_database.transaction() as session:
-            request = queue_requests.settle(session, subscription.queue, "retry", None)
+            request = queue_repair_requests.settle(session, subscription.queue, "retry", None)
         failpoint.wait()
         kill(relay)
     with running(RELAY, servers.environment):
@@ -142,7 +142,7 @@ def test_a_single_event_is_sent_only_once_the_queue_is_live(servers, subscriptio
     envelope = Envelope.from_json(event(subscription, uuid.uuid4().hex, 4))
     subscription.begin_now()
     with cases_database.transaction() as session:
-        request = queue_requests.send(session, subscription.queue, envelope)
+        request = queue_repair_requests.send(session, subscription.queue, envelope)
     with running(RELAY, servers.environment):
         wait_until("it is done", lambda: done_of(cases_database, request))
         assert subscription.is_live()

@@ -7,7 +7,7 @@ from sqlalchemy import insert
 
 from contracts.errors import SessionEnded
 from services.identity.identifiers.tables import assurance_changes
-from services.identity.oauth import access_tokens
+from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.tokens import family_of
 from services.identity.web_sessions import counter_visits
@@ -67,7 +67,7 @@ def test_a_visit_ends_with_the_clerks_session(driver, visit, act):
 
 def test_ending_a_visit_revokes_its_tokens_at_once(driver, visit, act):
     token, again = (act(counter_visits.get_visit, visit)["access_token"] for _ in range(2))
-    assert act(access_tokens.get_subject, token) == claims_of(token)["sub"]
+    assert act(access_token_validation.get_subject, token) == claims_of(token)["sub"]
     with driver.database.transaction() as transaction:
         counter_visits.end_visit(transaction, visit)
     with pytest.raises(SessionEnded):
@@ -78,7 +78,7 @@ def test_ending_a_visit_revokes_its_tokens_at_once(driver, visit, act):
         )
         assert driver.userinfo(ended).status == 401
         with pytest.raises(SessionEnded):
-            act(access_tokens.get_subject, ended)
+            act(access_token_validation.get_subject, ended)
 
 
 def test_ending_one_visit_does_not_affect_another(driver, visit, presence, act):  # noqa: F811

@@ -14,7 +14,7 @@ from sqlalchemy import select
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.otp import commands, domain, queries
 from services.identity.otp import store as code_store
 from services.identity.otp.domain import Proved, Recipient

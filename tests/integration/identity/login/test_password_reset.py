@@ -30,7 +30,7 @@ from services.identity.account_recovery.tables import recoveries
 from services.identity.auth_factors import store as factor_store
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.tables import identifiers
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in
@@ -39,7 +39,7 @@ from services.identity.mandates import commands as mandates
 from services.identity.mandates.queries import list_mandates
 from services.identity.otp import queries as code_queries
 from services.identity.otp.tables import one_time_codes
-from services.identity.persons import account_closure, contact_change, contact_claims, password_change
+from services.identity.persons import account_closure, contact_change, contact_in_use_notices, password_change
 from services.identity.postal_addresses import commands as postal
 from services.identity.rate_limits.device_cookies import remember
 from services.identity.rate_limits.domain import RECOVERY_IP
@@ -563,7 +563,7 @@ def test_an_address_of_another_account_is_notified_and_not_added(owner):
     with owner.driver.database.transaction() as session:
         tx = owner.driver.tx(session, NOTIFY)
         assert code_queries.get_codes(tx, [challenge]) == {}
-        assert contact_claims.answer_claims(tx, [challenge])[challenge]["address"] == relative.phone
+        assert contact_in_use_notices.answer_claims(tx, [challenge])[challenge]["address"] == relative.phone
     with pytest.raises(InvalidInput):
         mine.finish(challenge, "123456")
     owner.driver.after(minutes=1)

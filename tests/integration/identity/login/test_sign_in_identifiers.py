@@ -13,7 +13,7 @@ from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.keys import LimitKeys
+from services.identity.key_derivation import LimitKeys
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in

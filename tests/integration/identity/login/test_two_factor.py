@@ -19,7 +19,7 @@ from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 from services.identity.encryption import Cipher
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.keys import Keys
+from services.identity.key_derivation import Keys
 from services.identity.login import by_password, required_two_factor, two_factor
 from services.identity.login.browser_session import Browser
 from services.identity.persons import password_change

@@ -9,7 +9,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from chassis.util import request_context
-from services.identity.keys import LimitKeys
+from services.identity.key_derivation import LimitKeys
 from services.identity.otp import commands as codes
 from services.identity.otp.domain import Recipient
 from services.identity.rate_limits import store

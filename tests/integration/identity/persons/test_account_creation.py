@@ -33,7 +33,7 @@ from services.identity.persons import (
     account_closure,
     account_erasure,
     assurance_levels,
-    contact_claims,
+    contact_in_use_notices,
     contacts,
     personal_data_export,
     registration,
@@ -83,7 +83,7 @@ class Registrant:
         in place of a code."""
         with self.driver.database.transaction() as session:
             challenges = self.row(session).challenges
-            found = contact_claims.answer_claims(self.driver.tx(session, SENDER), list(challenges.values()))
+            found = contact_in_use_notices.answer_claims(self.driver.tx(session, SENDER), list(challenges.values()))
         return {kind: found[each] for kind, each in challenges.items() if each in found}
 
     def row(self, session):
@@ -196,7 +196,7 @@ def test_a_taken_address_gets_a_notice_instead_of_a_code(driver, registrant):
 def test_a_free_address_gets_no_notice_and_only_the_sender_reads_notices(driver, registrant):
     assert registrant.begin().taken_notices() == {}
     with driver.database.transaction() as session, pytest.raises(NotPermitted):
-        contact_claims.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
+        contact_in_use_notices.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
 
 
 @pytest.mark.attack("by registering")
@@ -219,7 +219,7 @@ def test_query_count_of_reading_codes_is_constant(driver):
         with counting(driver.database) as statements, driver.database.transaction() as session:
             codes = get_codes(driver.tx(session, SENDER), challenges)
         with counting(driver.database) as more, driver.database.transaction() as session:
-            taken = contact_claims.list_taken(driver.tx(session, SENDER), challenges)
+            taken = contact_in_use_notices.list_taken(driver.tx(session, SENDER), challenges)
         return len(codes), len(taken), len(statements), len(more)
 
     holders = [Registrant(driver) for _ in range(4)]
@@ -253,10 +253,10 @@ def test_rate_limits_are_the_same_whoever_has_the_address(driver, registrant):
 def test_a_taken_phone_is_notified_a_few_times_a_day_and_the_owner_once(driver, registrant):
     holder, notified = registrant.register(), []
     driver.after(days=1)
-    for _ in range(contact_claims.MAX_MESSAGES + 2):
+    for _ in range(contact_in_use_notices.MAX_MESSAGES + 2):
         driver.after(minutes=1)
         notified.append(PHONE in Registrant(driver).begin(phone=registrant.phone).taken_notices())
-    assert notified == [True] * contact_claims.MAX_MESSAGES + [False, False]
+    assert notified == [True] * contact_in_use_notices.MAX_MESSAGES + [False, False]
     assert events_of(driver, holder.subject).count("account.details-claimed") == 1
     driver.after(days=1)
     assert PHONE in Registrant(driver).begin(phone=registrant.phone).taken_notices()

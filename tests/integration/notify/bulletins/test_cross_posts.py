@@ -18,7 +18,7 @@ from services.notify.channels.wechat_account import WechatAccount
 from services.notify.channels.wechat_articles import CERTAIN_SECONDS, Articles
 from services.notify.channels.weibo import Weibo, WeiboSettings
 from services.notify.sender import store as deliveries
-from services.notify.sender.bulletins import Bulletins
+from services.notify.sender.cross_post_content import Bulletins
 from services.notify.sender.worker import DeliverySender
 from tests.support.factories.sample_files import picture
 from tests.support.fakes import mail_delivery, wechat, weibo

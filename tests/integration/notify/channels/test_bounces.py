@@ -16,12 +16,12 @@ import pytest
 
 from chassis.db.database import Database
 from services.notify import store
-from services.notify.api_client import ApiUnavailable
 from services.notify.bounces import mailbox, poller
 from services.notify.bounces.mailbox import BounceSettings, MailboxUnavailable
 from services.notify.bounces.poller import BounceReader
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from tests.support.factories.bounces import ADDRESS, complaint, report

@@ -16,8 +16,8 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
-from services.notify.directory_client import Contact
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.letters import commands as letters
 from services.notify.letters import queries

@@ -15,13 +15,13 @@ from sqlalchemy import text
 
 from chassis.webhooks.ssrf_guard import parse_networks
 from services.notify import store
-from services.notify.api_client import ApiUnavailable
 from services.notify.channels.web_push import Push
 from services.notify.channels.web_push_request import public_key_of
+from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.delivery_tracking import Filters, find
-from services.notify.directory_client import Contact
 from services.notify.domain import NOTIFICATION_CHANNELS
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.provider_failover import MAX_INTERRUPTED

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from services.cases.catalogue.result_fields import label_of
-from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.yaml_loader import shipped
 

@@ -17,7 +17,7 @@ from services.cases.catalogue.chinese_scripts import to_simplified, to_tradition
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.data_import.item_lists import BrokenList, read_list
 from services.cases.catalogue.data_import.table_reader import tables
-from services.cases.catalogue.departments import department_of
+from services.cases.catalogue.department_codes import department_of
 from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, rows, saved
 

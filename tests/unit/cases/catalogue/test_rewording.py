@@ -5,7 +5,7 @@ import copy
 import pytest
 
 from services.cases.catalogue.change_events import changes_of
-from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.yaml_loader import shipped
 
 ITEM = shipped().get("residence-permit").description

@@ -11,7 +11,7 @@ from contracts.actors import Actor
 from contracts.errors import ServiceError
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.workflow import actions
-from services.cases.workflow.decision_path import DECISIONS, actions_to
+from services.cases.workflow.one_step_decision_path import DECISIONS, actions_to
 from services.cases.workflow.permissions import ANY_VERSION
 from services.cases.workflow.procedure import Procedure
 from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed

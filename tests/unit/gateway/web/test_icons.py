@@ -2,7 +2,7 @@
 
 import re
 
-from gateway.styles.drawings import ICONS, ILLUSTRATIONS, PICTURES
+from gateway.styles.icons_and_pictures import ICONS, ILLUSTRATIONS, PICTURES
 from gateway.web.templates import TEMPLATES
 
 LOADER = TEMPLATES["en"].loader

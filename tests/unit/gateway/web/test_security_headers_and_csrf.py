@@ -11,7 +11,7 @@ import pytest
 
 from gateway.app import ROUTE_INDEX, create_app
 from gateway.http.content_security_policy import content_security_policy, policy_for_redirect
-from gateway.web.csrf import MAX_BODY, MAX_HEADERS, UPLOADS
+from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS, UPLOADS
 from gateway.web.request_middleware import correlation_id_of
 from tests.support.gateway.fakes import BASE, CASE, FakeRpc, bearer, make_gateway_client, make_settings
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from services.identity.accounts.roles import Post
-from services.identity.notices.staff_directory_sync import SyncPlan
+from services.identity.notices.staff_sync_plan import SyncPlan
 from services.identity.staff.role_mapping_rules import Person, Rules, plan, read_rules
 from services.identity.upstreams.base import NotAMember, RefusesUs
 from tests.support.identity.wecom import Office

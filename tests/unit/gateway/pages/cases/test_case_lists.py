@@ -11,7 +11,7 @@ import pytest
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.exports import cases_csv as rows
-from gateway.exports.spreadsheets import FORMULA
+from gateway.exports.csv_rows import FORMULA
 from gateway.i18n import CATALOGUES
 from tests.support.checks.workbooks import opened
 from tests.support.gateway.fakes import CASE, NAME, FakeRpc, bearer, make_gateway_client

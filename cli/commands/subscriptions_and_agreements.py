@@ -1,0 +1,126 @@
+"""The commands `onehall agreement` and `onehall subscription`. Agreements say which organisation may get events about
+the cases of others, and subscriptions say who gets which events."""
+
+from __future__ import annotations
+
+import json
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import click
+
+from cli.common.identity_context import note_change
+from cli.common.settings_and_databases import cases_database
+from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.subscriptions import commands, domain, queries
+
+_FORMATS = ("%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S")
+
+
+def end_of(context: click.Context, option: click.Parameter, text: str) -> datetime:
+    """Read the value of an option that says until when something lasts, such as `--until`, and return the moment of its
+    end. If the value is a day, this is the first moment after that day. Days and times are in UTC."""
+    time: datetime = click.DateTime(_FORMATS)(text, option, context)
+    is_day = "T" not in text
+    return time.replace(tzinfo=UTC) + timedelta(days=is_day)
+
+
+@click.group()
+def agreement() -> None:
+    """Who may get events about the cases of others.
+
+    Each agreement names a department or organisation, which events it may get, and until when.
+    """
+
+
+@agreement.command()
+@click.argument("grantee")
+@click.option("--reference", required=True, help="The name or number of the signed agreement.")
+@click.option("--until", callback=end_of, required=True, help="The last day of the agreement, or a time (UTC).")
+@click.option("--type", "types", multiple=True, help="A type of event, such as case.closed.")
+@click.option("--department", "departments", multiple=True, help="The department that decides the cases.")
+@click.option("--region", "regions", multiple=True, help="The code of a region.")
+@click.option("--kind", "kinds", multiple=True, help="A kind of service item.")
+@click.option("--item", "items", multiple=True, help="The code of a service item.")
+def add(grantee: str, reference: str, until: datetime, **parts: tuple[str, ...]) -> None:
+    """Allow GRANTEE to subscribe to the events that the options name. Print the agreement as JSON.
+
+    GRANTEE is the department or organisation that its clients are registered for. You can repeat --type, --department,
+    --region, --kind and --item; '*' means any. Subscriptions under this agreement end when the agreement ends.
+    """
+    agreed = {part: values for part, values in parts.items() if values}
+    if not agreed:
+        raise click.UsageError("say what it allows: --type, --department, --region, --kind or --item ('*' means any)")
+    now = datetime.now(UTC)
+    database = cases_database()
+    catalogue = LiveCatalogue().current(database)
+    with database.transaction() as session:
+        try:
+            made = commands.add_agreement(session, catalogue, grantee, reference, agreed, until, now)
+        except domain.ReferenceTaken as error:
+            raise click.ClickException(
+                f"{grantee} already has an agreement {reference}: choose another name"
+            ) from error
+        note_change(session, "agreement", f"{grantee}/{reference}", f"added until {until:%Y-%m-%d}")
+    click.echo(json.dumps(made, ensure_ascii=False, indent=2))
+
+
+@agreement.command("list")
+def list_agreements() -> None:
+    """List all agreements, also ended ones. Each is one line of JSON."""
+    with cases_database().transaction() as session:
+        _print_lines(queries.list_agreements(session))
+
+
+@agreement.command()
+@click.argument("grantee")
+@click.option("--reference", required=True)
+@click.option("--until", callback=end_of, required=True, help="The new last day, or a time (UTC).")
+def extend(grantee: str, reference: str, until: datetime) -> None:
+    """Change the last day of an agreement and its subscriptions."""
+    with cases_database().transaction() as session:
+        extended = commands.extend_agreement(session, grantee, reference, until, datetime.now(UTC))
+        note_change(session, "agreement", f"{grantee}/{reference}", f"extended until {until:%Y-%m-%d}")
+    click.echo(json.dumps(extended, ensure_ascii=False, indent=2))
+
+
+@agreement.command("end")
+@click.argument("grantee")
+@click.option("--reference", required=True)
+def end_agreement(grantee: str, reference: str) -> None:
+    """End an agreement now, and all subscriptions under it."""
+    with cases_database().transaction() as session:
+        ended = commands.end_agreement(session, grantee, reference)
+        note_change(session, "agreement", f"{grantee}/{reference}", "ended")
+    click.echo(f"ended, with {ended} subscriptions")
+
+
+@click.group()
+def subscription() -> None:
+    """Subscriptions of departments and organisations. Their own clients create them with the API."""
+
+
+@subscription.command("list")
+def list_subscriptions() -> None:
+    """List subscriptions. Each is one line of JSON."""
+    with cases_database().transaction() as session:
+        _print_lines(queries.list_all(session))
+
+
+@subscription.command("end")
+@click.argument("owner")
+@click.argument("name")
+def end_subscription(owner: str, name: str) -> None:
+    """End the subscription NAME of OWNER. Its queue is deleted with all events that wait in it.
+
+    The owner sees that an operator has ended it.
+    """
+    with cases_database().transaction() as session:
+        commands.end_subscription_of(session, owner, name)
+        note_change(session, "subscription", f"{owner}/{name}", "ended")
+    click.echo("ended")
+
+
+def _print_lines(rows: list[dict[str, Any]]) -> None:
+    for row in rows:
+        click.echo(json.dumps(row, ensure_ascii=False))

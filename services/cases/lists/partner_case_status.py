@@ -1,0 +1,62 @@
+"""The status of a case, for the partner that has filed it for somebody."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.domain.case_responses import CaseList
+from contracts import access
+from contracts.errors import InvalidInput
+from services.cases import access_log, store
+from services.cases.catalogue.model import ServiceItem
+from services.cases.documents import outstanding_requests
+from services.cases.partners.views import hide_ratings
+from services.cases.references import store as references
+from services.cases.transaction import Transaction
+from services.cases.validation import field_error
+from services.cases.views import case_view
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_history import requests_in
+from services.cases.workflow.states import AWAITING, ENDED
+
+
+def list_filed(tx: Transaction, reference: str | None) -> CaseList:
+    """Return the case that the partner has filed with this reference, as a list of one. The list is empty if there is
+    none.
+
+    `missing` has what the applicant must add, with its name by language and the officer's words. The partner sees no
+    answers, no documents and no history. If it reads an officer's words, the access is logged.
+    """
+    if reference is None:
+        raise InvalidInput([field_error("/reference", "required", True)])
+    number = references.load(tx.session, str(tx.actor.organisation), [reference]).get(reference)
+    case = store.load_case(tx.session, number) if number else None
+    if case is None or case.partner != tx.actor.organisation:
+        return {"items": [], "next": None}
+    missing = list_missing(tx, case)
+    if any(each.get("text") for each in missing):
+        access_log.log_access(tx, case, access.HISTORY)
+    return {"items": [{**hide_ratings(tx, case_view(case, tx.catalogue)), "missing": missing}], "next": None}
+
+
+def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
+    """Return what the applicant still has to add to an open case: what staff have asked for, or before that the
+    documents that may follow."""
+    item = tx.item(case.item, case.item_version)
+    if case.status in ENDED:
+        return []
+    if case.status not in AWAITING:
+        return [_named(item, {"document": code}) for code in outstanding_requests.list_lacking(tx, [case])[case.number]]
+    correction_requests = requests_in(store.load_history(tx.session, case.number))
+    left = outstanding_requests.list_outstanding(tx.session, case.number, correction_requests, with_unsent=True)
+    requested = [each.to_dict() for each in correction_requests[-1].named] if correction_requests else []
+    return [_named(item, each) for each in requested if not each.get("document") or each["document"] in left]
+
+
+def _named(item: ServiceItem, thing: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a missing thing with the name of its document or field."""
+    documents = {each["code"]: each["name"] for each in item.description["documents"]}
+    field = item.description["form"]["properties"].get(thing.get("field") or "")
+    name = documents.get(thing.get("document") or "") or (field and field["x-title"])
+    return {"document": None, "field": None, "text": None, **thing, "name": name or None}

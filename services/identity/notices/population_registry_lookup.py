@@ -1,0 +1,39 @@
+"""Queries the population register on behalf of `identity`, which must not block on it (`persons.registry_requests`)."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from threading import BoundedSemaphore
+from typing import Any
+
+from services.identity.persons.encrypted_registry_requests import RegistryAccess, decrypt_request, encrypt_response
+from services.identity.persons.registry_client import Outcome, Registry, open_registry
+from services.identity.transaction import Call
+
+MAX_CONCURRENCY = 50
+"""How many requests may wait for the register at the same time. If there are more, the register is slow, and further
+requests get the outcome `limited` at once."""
+
+_semaphore = BoundedSemaphore(MAX_CONCURRENCY)
+
+
+@lru_cache(maxsize=2)
+def _registry(access: RegistryAccess) -> Registry:
+    """Return one client for each register, with its token and connections."""
+    return open_registry(access.url, access.client_id, access.secret)
+
+
+def check_person(call: Call, question: str) -> dict[str, Any]:
+    """Ask the register, and return the encrypted `answer`. It is None unless `identity` has encrypted the request
+    (`question`) a moment ago."""
+    decrypted = decrypt_request(call.keys, question, call.now)
+    if decrypted is None:
+        return {"answer": None}
+    access, request = decrypted
+    outcome = Outcome.LIMITED
+    if _semaphore.acquire(blocking=False):
+        try:
+            outcome = _registry(access).check(request.name, request.number, request.kind)
+        finally:
+            _semaphore.release()
+    return {"answer": encrypt_response(call.keys, question, outcome)}

@@ -1,0 +1,56 @@
+"""Shows an anonymous rating and the department's answers to somebody who has the code of the rating."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from contracts.errors import NotFound
+from contracts.typed import LONGEST_COPY
+from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
+from services.rating.encounters.anonymous_store import AnonymousRating
+from services.rating.encounters.views import anonymous_view
+from services.rating.pictures.queries import stored
+from services.rating.pictures.store import list_of_opinions
+from services.rating.rectifications import commands, queries
+from services.rating.transaction import Transaction
+
+MAX_CODE: Final = LONGEST_COPY
+
+
+def get_anonymous_rating(tx: Transaction, code: str) -> dict[str, Any]:
+    """Return an anonymous rating and the department's answers, for somebody who has the code of the rating. `actions`
+    are the replies that they can give now.
+
+    `held` says whether the rating waits for an auditor, or was refused (`bursts`). `pictures` say where the gateway
+    finds the pictures, because the reader is not signed in.
+    """
+    rating = _find(tx, code)
+    followed = queries.get_for_rater(tx, rating.id) or {"history": [], "actions": []}
+    answers = [entry["text"] for entry in followed["history"] if entry["text"] and entry["role"] != "citizen"]
+    pictures = [stored(tx, rating.id, each) for each in list_of_opinions(tx.session, [rating.id]).get(rating.id, ())]
+    # only ratings of a venue can belong to a burst
+    held = burst_detection.state_of(tx.session, _hash_of(code)) if rating.place else None
+    more = {"answers": answers, "actions": followed["actions"], "pictures": pictures, "held": held}
+    return anonymous_view(rating) | more
+
+
+def reply(tx: Transaction, code: str, action: str) -> dict[str, Any]:
+    """Save whether the author of an anonymous rating is satisfied with what the department has done since."""
+    commands.answer_again(tx, _find(tx, code).id, action)
+    return get_anonymous_rating(tx, code)
+
+
+def _find(tx: Transaction, code: str) -> AnonymousRating:
+    """Return the anonymous rating with this code, even if the department cannot read it yet. Raise `NotFound` for an
+    unknown code."""
+    code_hash = _hash_of(code)
+    # search in the order in which the nightly work moves ratings, so that one that is just being moved is found, too
+    known = pending_anonymous_ratings.find(tx.session, code_hash) or anonymity_hold.find(tx, code_hash)
+    rating = known.rating if known else anonymous_store.find(tx.session, code_hash)
+    if rating is None:
+        raise NotFound("rating")
+    return rating
+
+
+def _hash_of(code: object) -> str:
+    return anonymous_store.hash_of(str(code)[:MAX_CODE])

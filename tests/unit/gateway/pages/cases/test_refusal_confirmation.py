@@ -1,0 +1,171 @@
+"""Decisions that cannot be undone, and of which the applicant is notified at once. They need a reason and a
+confirmation."""
+
+from __future__ import annotations
+
+import re
+from html import escape
+from typing import Any
+
+import pytest
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.refusal_confirmation import REASONED
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    HISTORY,
+    NAME,
+    FakeRpc,
+    GatewayClient,
+    make_gateway_client,
+    web_session,
+)
+
+PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
+REASON = "The lease ended in March.\nRenew it <first>."
+ENGLISH = {"Accept-Language": "en"}
+translate = CATALOGUES["en"]
+
+
+def officer(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
+    named = {f"cases.{name}": result for name, result in answers.items()}
+    file = FILE | {"actions": ["approve", *REASONED], "assigned": "me"}
+    session = {"identity.get_web_session": web_session(roles=["officer"], department="civil-affairs")}
+    rpc = FakeRpc({"cases.get_case_file": file, "cases.act_on_case": CASE, "cases.add_note": None} | session | named)
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
+
+
+def typed(action: str = "refuse", reason: str = REASON, **more: str) -> dict[str, str]:
+    return {"action": action, f"{action}.reason": reason, "note": "同意", "_version": "1"} | more
+
+
+def field(text: str) -> str:
+    """Return the HTML with which a text field ends if it contains this text."""
+    return f">{escape(text)}</textarea>"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("action", REASONED)
+def test_confirmation_page_asks_for_the_reason_and_states_the_consequences(action: str, language: str) -> None:
+    rpc, gateway = officer()
+    confirmation = gateway.post(
+        SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language}
+    )
+    words, key_suffix = CATALOGUES[language], action.removeprefix("accept_and_")
+    assert confirmation.status_code == 200
+    assert f'name="{action}.reason"' in confirmation.text
+    for key in ("told", "ends", "yes"):
+        assert words(f"refusal.{key}-{key_suffix}") in confirmation.text
+    assert words(f"refusal.sure-{key_suffix}", name=NAME[language]) in confirmation.text
+    assert not rpc.of("cases.act_on_case")
+    done = gateway.post(SENT_TO, data=typed(action, sure="yes"))
+    assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?acted=1")
+    assert rpc.of("cases.act_on_case") == [("OH-1", action, REASON, None, None, [1])]
+
+
+@pytest.mark.parametrize(("note", "is_prefilled"), [("The lease has ended.", True), ("同意", False)])
+def test_note_prefills_the_reason_unless_it_is_an_approval(note: str, is_prefilled: bool) -> None:
+    _, gateway = officer()
+    confirmation = gateway.post(SENT_TO, data={"action": "refuse", "note": note}).text
+    assert (field(note) in confirmation) is is_prefilled
+    chosen = gateway.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
+    assert (field(note) in chosen) is is_prefilled
+
+
+def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
+    uses = ("refusal", None, "approval", "correction")
+    texts = [{"id": str(use), "used_for": use, "title": f"for {use}", "text": "…"} for use in uses]
+    file = FILE | {"actions": ["approve", *REASONED], "assigned": "me", "texts": texts}
+    _, gateway = officer(get_case_file=file)
+    for action, offered in (("refuse", ["for refusal", "for None"]), ("reopen", ["for None"])):
+        page = gateway.post(SENT_TO, data={"action": action}).text
+        assert re.findall(r">(for \w+)</option>", page) == offered
+
+
+def test_approving_is_one_press() -> None:
+    rpc, gateway = officer()
+    assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, None, [1])]
+
+
+@pytest.mark.parametrize(
+    "reason", ["", " \n", "同意", "同意。", "情况属实，同意办理", "審核通過", "OK", "Agreed.", "approved"]
+)
+def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
+    rpc, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed(reason=reason, sure="yes"), headers=ENGLISH)
+    assert page.status_code == 422
+    assert 'href="#reason"' in page.text
+    assert not rpc.of("cases.act_on_case")
+
+
+@pytest.mark.parametrize(
+    "reason", ["不同意", "未通过审核", "同意撤回原申请，本件不再办理", "Not approved: no lease", "OK was 2024"]
+)
+def test_text_that_only_contains_an_approval_word_is_a_valid_reason(reason: str) -> None:
+    rpc, gateway = officer()
+    assert gateway.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
+    assert rpc.of("cases.act_on_case")[0][2] == reason
+
+
+def test_cancelling_the_confirmation_keeps_all_input() -> None:
+    rpc, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed(sure="no", text="for colleagues"), headers=ENGLISH)
+    for value in ("同意", "for colleagues"):
+        assert field(value) in page.text
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
+    assert not rpc.of("cases.act_on_case")
+    assert not rpc.of("cases.add_note")
+
+
+def test_switching_language_on_the_confirmation_keeps_all_input() -> None:
+    _, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed() | {"missing": ["one", "two"]}, headers=ENGLISH).text
+    languages = page.partition("<nav")[2].partition("</nav>")[0]
+    for name, value in (("refuse.reason", escape(REASON)), ("note", "同意"), ("missing", "one"), ("missing", "two")):
+        assert f'name="{name}" value="{value}"' in languages
+
+
+@pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
+def test_concurrently_changed_case_returns_412_and_keeps_the_reason(sure: dict[str, str]) -> None:
+    file = FILE | {"case": CASE | {"sequence": 2}, "actions": list(REASONED)}
+    rpc, gateway = officer(get_case_file=file, act_on_case=CaseChanged("OH-1", 2))
+    page = gateway.post(SENT_TO, data=typed() | sure, headers=ENGLISH)
+    assert page.status_code == 412
+    assert translate("case.changed-meanwhile") in page.text
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
+    assert 'name="_version" value="2"' in page.text
+    assert len(rpc.of("cases.get_case_file")) == 1
+
+
+def test_case_that_can_no_longer_be_refused_returns_409() -> None:
+    _, gateway = officer(get_case_file=FILE | {"actions": ["claim"]})
+    assert gateway.post(SENT_TO, data=typed(), headers=ENGLISH).status_code == 409
+
+
+@pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
+@pytest.mark.parametrize("error", [CaseChanged("OH-1", 3), ActionNotAllowed("refuse", "closed")])
+def test_double_submit_redirects_to_the_result_of_the_first(error: Exception, sure: dict[str, str]) -> None:
+    refused = HISTORY[0] | {"sequence": 2, "event": "case.refused", "note": REASON}
+    file = FILE | {"case": CASE | {"sequence": 3}, "history": [*HISTORY, refused], "actions": ["reopen"]}
+    _, gateway = officer(get_case_file=file, act_on_case=error)
+    assert gateway.post(SENT_TO, data=typed() | sure).headers["location"] == f"{PAGE}?acted=1"
+    assert gateway.post(SENT_TO, data=typed(reason="Another reason") | sure).status_code in (409, 412)
+
+
+def test_validation_error_of_the_service_is_shown_at_the_reason() -> None:
+    error = InvalidInput([{"pointer": "/note", "rule": "maxLength", "value": 2_000}])
+    _, gateway = officer(act_on_case=error)
+    page = gateway.post(SENT_TO, data=typed(sure="yes"), headers=ENGLISH)
+    assert page.status_code == 422
+    assert 'href="#reason"' in page.text
+
+
+def test_an_internal_note_does_not_lose_the_reason() -> None:
+    _, gateway = officer()
+    page = gateway.post(f"{PAGE}/notes", data={"text": "for colleagues", "refuse.reason": REASON}, headers=ENGLISH)
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
