@@ -136,7 +136,7 @@ def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:
         job_scheduler.at(tx.session, tx.now + _RETRY_DELAY, MOVE, key, next_job)
     elif began and not is_last:
         job_scheduler.at(tx.session, tx.now + _PROPAGATION_DELAY, MOVE, key, next_job | {"is_last": True})
-    return {"moved": moved, "more": has_more}
+    return {"moved": moved, "more": has_more or is_left}
 
 
 def _change(tx: Transaction, case: Case, system: str, *, is_given: bool) -> Change | None:

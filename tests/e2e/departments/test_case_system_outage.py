@@ -228,7 +228,10 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
         question = words_of(pages.post("/work/systems/taking-back", data={"system": office.system}))
         assert "The system can no longer change them." in question
         done = words_of(pages.post("/work/systems/taking-back", data={"system": office.system, "sure": "yes"}))
-        assert f"Cases returned to officers: {len(numbers)}." in done
+        # a case that is locked at this moment, for example by a report about its notifications, follows later
+        assert f"Cases returned to officers: {len(numbers)}." in done or "The others follow within a minute." in done
+        held = "SELECT FROM cases WHERE assignee = :system"
+        wait_until("all are taken back", lambda: not office.query("cases", held, system=office.system))
         assert "Last response" not in words_of(pages.get(f"/cases/{waiting}"))
     people.act(office.officer, claimed, "claim").raise_for_status()
     people.act(office.officer, decided, "approve").raise_for_status()

@@ -269,7 +269,7 @@ def test_a_locked_case_is_taken_back_later(office):
     with office.by(CLERK) as busy:
         busy.session.execute(text("SELECT FROM cases WHERE number = :n FOR UPDATE"), {"n": number})
         with office.by(OFFICER) as tx:
-            assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
+            assert systems.take_back_cases(tx, office.system.subject) == {"moved": 0, "more": True}
     run_scheduled_moves(office)
     assert office.assignee_of(number) is None
 
