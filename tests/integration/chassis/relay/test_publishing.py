@@ -178,7 +178,9 @@ def test_a_lost_queue_is_detected_and_recreated(servers, amqp_uri, service, sour
         running(["chassis.relay", "cases"], servers.environment),
         pika_connection(amqp_uri) as connection,
     ):
-        wait_until("the relay has declared it", lambda: _exists(connection, lost.name))
+        # if RabbitMQ 3.10 deletes a quorum queue before its dead-letter worker has started, the supervisor of all these
+        # workers ends, and no new queue works until a restart. The other parts are declared later
+        wait_until("the relay has declared it", lambda: all(_exists(connection, name) for name in lost.parts))
         connection.channel().queue_delete(lost.name)
         wait_until("it is there again", lambda: _exists(connection, lost.name))
 
