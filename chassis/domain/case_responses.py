@@ -329,3 +329,4 @@ class DraftFile(TypedDict):
     costs: list[dict[str, Any]]
     existing: Sequence[dict[str, Any]]
     repeats: list[dict[str, Any]]
+    may_accept: NotRequired[bool]

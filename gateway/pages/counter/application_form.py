@@ -313,6 +313,8 @@ def _page(
         papers=[each for each in lacking if not each["is_printed"]],
         photo=next((each for each in lacking if each["is_printed"]), None),
         seen=ticks.seen,
+        # during an upgrade, `cases` of the previous release does not send it
+        may_accept=opened.found.get("may_accept", True),
         error_text=message,
         is_other_person=is_other_person,
         repeats=repeats or opened.found.get("repeats", ()),

@@ -5,10 +5,12 @@ from __future__ import annotations
 from chassis.domain.case_responses import DraftFile, DraftList, DraftRow
 from contracts import access
 from contracts.errors import NotFound
+from contracts.regions import is_within
 from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
 from services.cases.catalogue.fees import costs_of
+from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions.views import unmet_conditions_in
 from services.cases.declarations.domain import described
 from services.cases.documents.views import documents_view
@@ -22,7 +24,7 @@ from services.cases.evidence import domain, fetchable_documents
 from services.cases.evidence.views import fetched_in
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
-from services.cases.workflow.states import COUNTER
+from services.cases.workflow.states import CLERK, COUNTER, SUBMITTED
 
 
 def list_drafts(tx: Transaction, item: str | None = None) -> DraftList:
@@ -48,6 +50,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
 
     Only clerks get `existing` and `repeats`. `existing` has the person's open applications and valid results for the
     item, because a clerk skips the page that shows them. `repeats` are cases that have the same answers.
+    `may_accept` says whether the reader is a clerk who may accept the case as soon as it is filed.
     """
     draft = load_draft(tx, draft_id)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
@@ -69,7 +72,18 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "costs": costs_of(tx.catalogue, item, answers),
         "existing": list_existing(tx, item) if tx.actor.channel == COUNTER else [],
         "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
+        "may_accept": roles.is_clerk_at_counter(tx.actor) and _can_accept_at_counter(tx, item),
     }
+
+
+def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:
+    """Return whether the hall is in the region that decides, and a new case begins in a step in which clerks accept.
+
+    This only decides what the form offers. `workflow.permissions` checks the action itself.
+    """
+    region, procedure = tx.places.region_of(tx.actor.counter), item.procedure
+    is_local = region is None or is_within(region, item.region)
+    return is_local and procedure.allows(procedure.first, SUBMITTED, "accept", CLERK)
 
 
 def load_draft(tx: Transaction, draft_id: str) -> Draft:

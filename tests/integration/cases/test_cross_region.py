@@ -15,6 +15,8 @@ from services.cases.application_payload import Application
 from services.cases.casework import assignable_officers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import office_directory
+from services.cases.drafts import commands as drafts
+from services.cases.drafts import queries as draft_queries
 from services.cases.lists import export, worklist
 from services.cases.lists import queries as lists
 from tests.support.cases.transactions import transaction
@@ -295,3 +297,15 @@ def test_a_case_transferred_to_the_filing_region_can_be_accepted_at_its_counter(
     counter.file()
     counter.act(OFFICER, "transfer", note="lives in Chengdu", to="civil-affairs", region="510104")
     assert counter.act(of_hall(CLERK, "chengdu-centre"), "accept")["status"] == "accepted"
+
+
+@pytest.mark.parametrize(("clerk", "may_accept"), [(CLERK, False), (LOCAL_CLERK, True)], ids=["elsewhere", "local"])
+def test_a_draft_says_whether_the_clerk_may_accept_the_case(counter, clerk, may_accept):
+    visit = replace(counter.citizen, client="hall", channel="hall", act=clerk.subject, acr=3, hall=clerk.hall)
+    draft = str(uuid.uuid4())
+    with counter.database.transaction() as session:
+        tx = transaction(session, visit, places=PLACES, now=NOW)
+        drafts.save_draft(tx, draft, "birth-registration", {}, 0)
+        assert draft_queries.get_draft(tx, draft)["may_accept"] is may_accept
+    counter.file(clerk.hall)
+    assert ("accept" in counter.file_of(clerk)["actions"]) is may_accept

@@ -186,6 +186,17 @@ def test_a_case_that_cannot_be_accepted_here_is_filed_all_the_same() -> None:
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
+@pytest.mark.parametrize(
+    ("sent", "is_offered"), [({"may_accept": True}, True), ({"may_accept": False}, False), ({}, True)]
+)
+def test_acceptance_is_offered_only_if_the_clerk_may_accept(sent: dict[str, bool], is_offered: bool) -> None:
+    draft = FakeDraft()
+    _, gateway = serving(**draft.answers | {"cases.get_draft": lambda *_: draft.read() | sent})
+    page = gateway.get(FORM, headers=EN).text
+    assert ('name="wish" value="accept"' in page) == is_offered
+    assert f'"govuk-button{" govuk-button--secondary" if is_offered else ""}" name="wish" value="submit"' in page
+
+
 CHANGED = {"revision": 5, "conflicts": [], "changed": {"full_name": "张三丰"}}
 TWICE = CHANGED | {
     "conflicts": [{"field": "full_name", "stands": "张三丰", "refused": "张三", "channel": "app"}],
