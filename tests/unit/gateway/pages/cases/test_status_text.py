@@ -68,6 +68,7 @@ def test_every_case_state_has_a_status_text(language: str) -> None:
             "another department to help with your application: Medical Insurance.",
         ),
         ({"status": "submitted"}, ("case.transferred",), "is now responsible for your application"),
+        ({"status": "submitted", "papers": "at-hall"}, (), "Your documents are still at the hall"),
         ({"status": "submitted", "papers": "under-way"}, (), "when your documents arrive"),
         (
             {"status": "correction_requested", "answer_by": "2027-01-04", "due": DUE},
