@@ -6,6 +6,7 @@ import json
 
 import pytest
 
+from chassis.util.pagination import invalid_cursor
 from contracts import errors
 from contracts.errors import ERROR_OF_PATH
 from gateway.problems import PROBLEM_OF_ERROR, pointer, problem_of
@@ -261,3 +262,12 @@ def test_a_clerk_reads_why_the_counter_opens_no_account(error: tuple[str, str, s
     assert response.status_code == 422
     assert response.json()["errors"] == [{"pointer": pointer, "detail": detail}]
     assert rpc.of("identity.register_at_counter") == [("DEU C01X00T47", "Anna Schmidt", {})]
+
+
+@pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant", "en"])
+def test_the_error_for_an_invalid_cursor_says_what_to_send(language: str) -> None:
+    client = make_gateway_client(FakeRpc({"identity.list_access_log": invalid_cursor()}))
+    response = client.get("/api/v1/access-log?cursor=wrong", headers=bearer() | {"Accept-Language": language})
+    [error] = response.json()["errors"]
+    assert (response.status_code, error["pointer"]) == (422, "/cursor")
+    assert "next" in error["detail"]
