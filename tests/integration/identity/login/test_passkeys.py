@@ -129,7 +129,7 @@ def test_a_dispute_and_a_concurrent_passkey_sign_in_do_not_deadlock(owner, monke
         monkeypatch.setattr(by_passkey, "open_session", while_disputing)
         owner.finish(begun["ceremony"], owner.key.get(begun["options"]))
         disputes[0].result(SLOW)
-    assert owner.kept == []
+    assert owner.stored_passkeys == []
 
 
 def test_a_synced_passkey_counts_as_a_software_key(driver):
@@ -150,12 +150,12 @@ def test_registration_and_authentication_options(owner, other):
     assert (options["rp"]["id"], options["attestation"]) == (HOST, "none")
     chosen = options["authenticatorSelection"]
     assert (chosen["residentKey"], chosen["userVerification"]) == ("required", "required")
-    assert [each["id"] for each in options["excludeCredentials"]] == [owner.kept[0].id]
+    assert [each["id"] for each in options["excludeCredentials"]] == [owner.stored_passkeys[0].id]
     of_anybody = json.loads(owner.begin()["options"])
     assert (of_anybody["rpId"], of_anybody["userVerification"]) == (HOST, "required")
     assert of_anybody.get("allowCredentials", []) == [], "strangers are not told which accounts have passkeys"
     of_owner = json.loads(owner.begin(owner.give_password())["options"])
-    assert [each["id"] for each in of_owner["allowCredentials"]] == [owner.kept[0].id]
+    assert [each["id"] for each in of_owner["allowCredentials"]] == [owner.stored_passkeys[0].id]
 
 
 # Invalid assertions
@@ -183,9 +183,9 @@ FORGERIES = {
 @pytest.mark.parametrize("is_second", [False, True], ids=["alone", "after the password"])
 def test_an_invalid_assertion_is_refused(owner, forged, is_second):
     pending = owner.give_password() if is_second else None
-    before = owner.kept
+    before = owner.stored_passkeys
     refused(owner.sign_in, pending, **forged)
-    assert owner.kept == before
+    assert owner.stored_passkeys == before
     owner.sign_in(pending)
 
 
@@ -243,7 +243,7 @@ def test_a_challenge_is_good_for_five_minutes(owner):
 def test_a_counter_that_does_not_rise_is_a_copied_key(owner, count):
     owner.sign_in()
     refused(owner.sign_in, count=count)
-    assert owner.kept[0].sign_count == 2
+    assert owner.stored_passkeys[0].sign_count == 2
     owner.sign_in(count=9)
 
 
@@ -266,7 +266,10 @@ def test_the_owner_of_a_cloned_key_is_notified_once_a_day(owner):
 def test_a_forged_assertion_triggers_no_clone_notification(owner, other):
     owner.sign_in()
     begun = owner.begin()
-    forged = json.loads(other.key.get(begun["options"], count=1)) | {"id": owner.kept[0].id, "rawId": owner.kept[0].id}
+    forged = json.loads(other.key.get(begun["options"], count=1)) | {
+        "id": owner.stored_passkeys[0].id,
+        "rawId": owner.stored_passkeys[0].id,
+    }
     refused(owner.finish, begun["ceremony"], json.dumps(forged))
     assert "passkey-copied" not in notified_changes(owner)
 
@@ -301,8 +304,8 @@ def test_a_challenge_of_one_account_is_none_of_another(owner, other):
 
 
 def test_a_key_that_was_removed_lets_nobody_in(owner):
-    owner.remove("passkey", owner.kept[0].id)
-    assert not owner.kept
+    owner.remove("passkey", owner.stored_passkeys[0].id)
+    assert not owner.stored_passkeys
     refused(owner.sign_in)
 
 
@@ -331,7 +334,7 @@ def test_a_key_that_was_not_made_here_is_not_added(owner, forged):
     begun = owner.begin_adding()
     with pytest.raises(InvalidInput):
         owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(begun["options"], **forged))
-    assert len(owner.kept) == 1
+    assert len(owner.stored_passkeys) == 1
 
 
 def test_a_challenge_adds_one_key_for_the_one_who_asked(owner, other):
@@ -343,7 +346,7 @@ def test_a_challenge_adds_one_key_for_the_one_who_asked(owner, other):
     owner.finish_adding(begun["ceremony"], new.create(begun["options"]))
     with pytest.raises(InvalidInput):
         owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(begun["options"]))
-    assert (len(owner.kept), len(other.kept)) == (2, 1)
+    assert (len(owner.stored_passkeys), len(other.stored_passkeys)) == (2, 1)
 
 
 def test_a_challenge_for_signing_in_adds_no_key(owner):
@@ -388,8 +391,8 @@ def test_adding_and_removing_a_passkey_needs_a_recent_two_factor_sign_in(driver)
 
 def test_nobody_removes_another_persons_passkey(owner, other):
     with pytest.raises(NotFound):
-        owner.remove("passkey", other.kept[0].id)
-    assert other.kept
+        owner.remove("passkey", other.stored_passkeys[0].id)
+    assert other.stored_passkeys
 
 
 def test_passkeys_need_a_base_url_with_a_host_name(signed_in):
@@ -441,7 +444,7 @@ def test_an_invalid_enrolment_gives_no_session(newcomer, other, how):
         begun = newcomer.begin()
     with pytest.raises(InvalidInput):
         finish_required(newcomer, begun, "{}" if how == "garbage" else credential)
-    assert newcomer.kept == []
+    assert newcomer.stored_passkeys == []
 
 
 def test_enrolling_a_passkey_cannot_bypass_an_existing_second_factor(owner):

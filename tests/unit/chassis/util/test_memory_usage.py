@@ -15,9 +15,9 @@ MEGABYTES = 1_000_000
 
 LARGE_BLOCKS = """
 import threading
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 
-with loading():
+with fast_imports():
     import psutil
 
 def read_and_stay():
@@ -36,9 +36,9 @@ done.wait()
 """
 
 SIGN_INS = """
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 
-with loading(keeps_blocks=True):
+with fast_imports(keeps_blocks=True):
     import eventlet
     import psutil
 
