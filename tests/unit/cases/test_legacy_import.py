@@ -6,10 +6,11 @@ from datetime import UTC, date, datetime, timedelta
 
 import openpyxl
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, day_of
+from services.cases.catalogue.data_import.footers import FOOTER
 from services.cases.catalogue.data_import.table_reader import tables
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.legacy_import import attachment_folders, column_mapping, export_reader
@@ -751,6 +752,7 @@ ANY_ROW = st.fixed_dictionaries(
 @pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.lists(ANY_ROW, min_size=1, max_size=8), st.sampled_from(["", "x,y"]), st.sampled_from(["2026-12-21", "soon"]))
+@example([{"办件编号": "合计", "申请时间": "/", "身份证号": ""}], "x,y", "2026-12-21")
 def test_every_row_is_imported_or_reported_and_the_counts_add_up(rows, broken, paused):
     others = {
         "results.csv": "办件编号,办结时间\nA2,2026-12-22\n".encode(),
@@ -758,9 +760,15 @@ def test_every_row_is_imported_or_reported_and_the_counts_add_up(rows, broken, p
     }
     result = found(listed(*rows, below=broken) | others)
     running = [case.row.line for case in result.running]
-    left_out = [each.line for each in result.remarks if each.file == "list.csv" and each.line]
+    remarks = [each for each in result.remarks if each.file == "list.csv" and each.line]
+    left_out = [each.line for each in remarks if FOOTER not in each.reason]
     failed = {each.line for each in result.errors if each.file == "list.csv"}
-    assert sorted([*running, *left_out, *failed]) == list(range(2, 2 + len(rows) + bool(broken)))
+    # these are reported, but are no cases: totals, and broken lines of a file that has no case at all
+    footers = [each.line for each in remarks if FOOTER in each.reason]
+    orphans = [each.line for each in result.orphan_errors if each.file == "list.csv" and each.line]
+    assert all(rows[line - 2]["办件编号"] == "合计" for line in footers)
+    assert not orphans or len(footers) == len(rows)
+    assert sorted([*running, *left_out, *failed, *footers, *orphans]) == list(range(2, 2 + len(rows) + bool(broken)))
     assert (result.left_out.total(), result.failed) == (len(left_out), len(failed))
     assert result.rows == len(running) + len(left_out) + len(failed)
 
