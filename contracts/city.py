@@ -1,0 +1,207 @@
+"""Types of a city's own data: its directory (regions, departments, offices, halls, referrals) and its site settings.
+
+`cases` stores them, and the other processes follow it. A `Text` is stored as it was entered. In a `City`, which readers
+get, every text has all three languages: the traditional one is converted and English is Chinese, unless somebody has
+entered them. Days are ISO 8601 strings, and regions are codes of GB/T 2260.
+"""
+
+from typing import Final, Literal, NotRequired, TypedDict
+
+Text = dict[str, str]
+"""A text by its language. `zh-Hans` is required, `zh-Hant` and `en` are optional."""
+
+Kind = Literal["regions", "departments", "offices", "halls", "referrals"]
+KINDS: Final[tuple[Kind, ...]] = ("regions", "departments", "offices", "halls", "referrals")
+
+
+class OpeningPeriod(TypedDict):
+    """The times at which a hall or an office is open on some days.
+
+    `days` is `working` (the calendar's working days, with make-up days and without holidays), `holidays`, or ISO days
+    of the week, which do not include holidays. `times` are pairs of `HH:MM`, with a lunch break between two of them.
+    `season` is its first and last day in every year, as `MM-DD`.
+    """
+
+    days: Literal["working", "holidays"] | list[int]
+    times: list[list[str]]
+    season: NotRequired[list[str]]
+
+
+class OpeningHours(TypedDict):
+    """`closed` has the first and the last day of each time in which no period applies."""
+
+    periods: list[OpeningPeriod]
+    closed: NotRequired[list[list[str]]]
+
+
+class Entry(TypedDict):
+    """An entry of the directory. Its code never changes. A closed one keeps its name, but can no longer be chosen."""
+
+    code: str
+    closed: NotRequired[bool]
+
+
+class ContactFields(TypedDict, total=False):
+    """`hours` is a free text beside `opening`, or instead of it."""
+
+    address: Text
+    phone: str
+    hours: Text
+    opening: OpeningHours
+
+
+class Region(Entry):
+    name: Text
+
+
+class Department(Entry):
+    """`aliases` are other spellings, by which lists and workbooks may name the department."""
+
+    name: Text
+    aliases: NotRequired[list[str]]
+
+
+class Office(Entry, ContactFields):
+    """A department in a region. Its `code` is `office_code(department, region)`.
+
+    Results bear its full `name`. `credit_code` is its unified social credit code, and `seal` the name of its seal at
+    the seal service. If it `only_issues` results, no case can be transferred to it.
+    """
+
+    department: str
+    region: str
+    name: NotRequired[Text]
+    credit_code: NotRequired[str]
+    seal: NotRequired[str]
+    only_issues: NotRequired[bool]
+
+
+class Hall(Entry, ContactFields):
+    """Without `departments`, all that have an office in the hall's region sit there. Without `map_url`, the link to a
+    map searches for the address."""
+
+    region: str
+    name: Text
+    departments: NotRequired[list[str]]
+    map_url: NotRequired[str]
+
+
+class Referral(Entry, ContactFields):
+    """A service that others offer. It changes the shipped referral with the same code, field by field, or adds one. A
+    closed one is not shown."""
+
+    name: NotRequired[Text]
+    office: NotRequired[Text]
+    how: NotRequired[Text]
+    words: NotRequired[list[str]]
+    site: NotRequired[str]
+    page: NotRequired[str]
+
+
+class Directory(TypedDict):
+    regions: list[Region]
+    departments: list[Department]
+    offices: list[Office]
+    halls: list[Hall]
+    referrals: list[Referral]
+
+
+class DirectoryChange(TypedDict):
+    """Entries to add or to replace whole, and the codes of those to delete. All other entries stay."""
+
+    put: Directory
+    delete: NotRequired[dict[Kind, list[str]]]
+
+
+class InUse(TypedDict):
+    """The departments and halls of staff and clients. `identity` knows them, and the caller hands them to `cases`."""
+
+    departments: list[str]
+    halls: list[str]
+
+
+class EntryDifference(TypedDict):
+    """What a change does to an entry. `fields` are those that differ in a changed one."""
+
+    kind: Kind
+    code: str
+    name: Text
+    change: Literal["added", "changed", "deleted"]
+    fields: list[str]
+
+
+class EntryError(TypedDict):
+    """Why an entry is refused. `rule` names the message, and `values` fill it in, such as the `nearest` code."""
+
+    kind: Kind
+    code: str
+    field: str
+    rule: str
+    values: dict[str, str]
+
+
+class ChangeResult(TypedDict):
+    """Nothing is saved if there are `errors`."""
+
+    revision: int
+    differences: list[EntryDifference]
+    errors: list[EntryError]
+
+
+class Link(TypedDict):
+    name: Text
+    url: str
+
+
+class Site(TypedDict, total=False):
+    """How the platform presents itself. `logo` and `picture` are the SHA-256 digests of stored pictures.
+
+    `police_number` is the 公安备案号, `site_code` the 网站标识码, and `owner` who runs the site (主办单位).
+    """
+
+    name: Text
+    place_name: Text
+    logo: str
+    picture: str
+    colour: str
+    phone: str
+    phone_hours: Text
+    icp_number: str
+    police_number: str
+    site_code: str
+    owner: Text
+    links: list[Link]
+    privacy_controller: Text
+    privacy_contact: Text
+    privacy_notice: Text
+
+
+class City(TypedDict):
+    """What readers get: the directory that is in force, and the site settings. `tag` changes whenever they do.
+
+    `source` is `file` while `ONEHALL_PLACES_FILE` is set. Departments and halls are only checked if the directory
+    `is_declared`: in a file, or by somebody who has saved it.
+    """
+
+    tag: str
+    source: Literal["database", "file"]
+    is_declared: bool
+    directory: Directory
+    site: Site
+
+
+class CitySource(TypedDict):
+    """What editors get: the texts as they were entered, and the `revision` on which a change is based."""
+
+    revision: int
+    source: Literal["database", "file"]
+    directory: Directory
+    site: Site
+
+
+def office_code(department: str, region: str) -> str:
+    return f"{department}.{region}"
+
+
+def empty_directory() -> Directory:
+    return {"regions": [], "departments": [], "offices": [], "halls": [], "referrals": []}
