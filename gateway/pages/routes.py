@@ -51,6 +51,7 @@ from gateway.pages.casework import (
     second_officer_confirmation,
     undo_entry,
 )
+from gateway.pages.city.routes import ROUTERS as CITY
 from gateway.pages.counter import (
     account_recovery,
     application_form,
@@ -244,6 +245,8 @@ _add(xlsx_exports.router)
 _add(phone_upload.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
+for page_router in CITY:
+    _add(page_router)
 _add(standard_texts.router)
 _add(case_systems.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):

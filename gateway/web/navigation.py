@@ -20,6 +20,7 @@ _WORK: Final = (
     ({"officer"}, "/department/bulletins", "navigation.bulletins"),
     ({"officer"}, "/department/letters", "letters.title"),
     ({"operator"}, "/operator/staff", "operator.title"),
+    ({"operator"}, "/operator/city", "city.title"),
     ({"operator"}, "/operator/texts", "texts.title"),
     ({"auditor"}, "/auditor/", "auditor.title"),
 )
