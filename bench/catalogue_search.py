@@ -14,9 +14,9 @@ from typing import Any
 import httpx2
 
 from chassis.db.database import Database
+from chassis.util.chinese_scripts import to_pinyin, to_traditional
 from onehall.local.platform import Platform
 from services.cases.catalogue import document_kinds, listing, publishing, yaml_loader
-from services.cases.catalogue.chinese_scripts import to_pinyin, to_traditional
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.validation import circular_and_strange_proofs

@@ -8,10 +8,11 @@ from pathlib import Path
 
 import click
 
+from chassis.util.spreadsheets import table_reader
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue import cache, publishing, yaml_loader
-from services.cases.catalogue.data_import import item_lists, table_reader
+from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.data_import.item_lists import BrokenList
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import LANGUAGES, Catalogue

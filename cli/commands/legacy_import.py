@@ -20,6 +20,7 @@ from chassis.db.database import Database, Session
 from chassis.domain.calendars import published
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.util import clock
+from chassis.util.spreadsheets import table_reader
 from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress
@@ -28,7 +29,6 @@ from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from services.cases.catalogue import cache as catalogue_cache
-from services.cases.catalogue.data_import import table_reader
 from services.cases.catalogue.model import Catalogue
 from services.cases.encryption import ciphers_of
 from services.cases.legacy_import import column_mapping, commands, contacts, export_reader

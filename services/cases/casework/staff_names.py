@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any, Final
 
-from services.cases.catalogue.chinese_scripts import name_in_pinyin
+from chassis.util.chinese_scripts import name_in_pinyin
 
 DISAMBIGUATED_NAME: Final = """
     staff.name || CASE WHEN staff.username IS NOT NULL AND EXISTS (

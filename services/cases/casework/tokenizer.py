@@ -10,7 +10,7 @@ import re
 import unicodedata
 from typing import Final
 
-from services.cases.catalogue.chinese_scripts import to_simplified
+from chassis.util.chinese_scripts import to_simplified
 
 MAX_TOKENS: Final = 500
 """The largest number of words that are indexed for one text. A note of 2,000 characters very rarely has more."""

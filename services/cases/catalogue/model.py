@@ -12,11 +12,11 @@ from typing import Any
 
 from jsonschema import Draft202012Validator
 
+from chassis.domain import department_codes
 from chassis.domain.service_referrals import ServiceReferral
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from services.cases import validation
-from services.cases.catalogue import department_codes
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system

@@ -12,8 +12,8 @@ from stdnum import numdb
 
 from chassis.domain import places
 from chassis.domain.places import UNKNOWN, Contact, Hall, Office
+from chassis.util.chinese_scripts import to_traditional
 from contracts.regions import is_within, significant
-from services.cases.catalogue.chinese_scripts import to_traditional
 
 _YEAR_RANGE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
 

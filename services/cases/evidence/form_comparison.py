@@ -16,7 +16,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
-from services.cases.catalogue.chinese_scripts import to_simplified
+from chassis.util.chinese_scripts import to_simplified
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import known_in

@@ -6,9 +6,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.util.chinese_scripts import to_simplified
 from contracts.errors import ActionNotAllowed
 from services.cases import store as cases
-from services.cases.catalogue.chinese_scripts import to_simplified
 from services.cases.catalogue.model import ServiceItem
 from services.cases.evidence import domain, store
 from services.cases.evidence.domain import Content, Evidence, Source

@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from chassis.util.spreadsheets.cells import word
 from services.cases.attachments.domain import Document, documents_of, printed_in
-from services.cases.catalogue.data_import.cells import word
 from services.cases.catalogue.model import ServiceItem
 from services.cases.references.domain import search_key
 

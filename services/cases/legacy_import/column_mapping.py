@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
-from services.cases.catalogue.data_import.cells import word
+from chassis.util.spreadsheets.cells import word
 from services.cases.legacy_import.status_mapping import STATES, state
 from services.cases.legacy_import.tables import ANSWER, KNOWN, STATE
 

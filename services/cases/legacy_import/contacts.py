@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from chassis.util.spreadsheets.cells import folded, plain_code
 from contracts.telephones import telephone
 from services.cases import contact_details
 from services.cases.applicant_contact.commands import name_missing_from_list
-from services.cases.catalogue.data_import.cells import folded, plain_code
 from services.cases.contact_details import MAX_PHONE, ContactDetails
 from services.cases.legacy_import.conversion import missing_in
 from services.cases.legacy_import.legacy_case import LegacyCase

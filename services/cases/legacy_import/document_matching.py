@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.util.spreadsheets.cells import word
 from services.cases.attachments.domain import printed_in
-from services.cases.catalogue.data_import.cells import word
 from services.cases.catalogue.model import ServiceItem
 
 

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.working_days import day_of
-from services.cases.catalogue.data_import.cells import word
+from chassis.util.spreadsheets.cells import word
 from services.cases.legacy_import import status_mapping, value_parsers
 
 _MARK: Final = re.compile(

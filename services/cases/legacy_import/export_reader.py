@@ -13,10 +13,10 @@ from dataclasses import dataclass, field, replace
 from itertools import chain, islice
 from typing import Any, Final, NamedTuple
 
+from chassis.util.spreadsheets import table_reader
+from chassis.util.spreadsheets.table_reader import BrokenTable, Table, tables
 from contracts import typed
 from contracts.encodings import decode
-from services.cases.catalogue.data_import import table_reader
-from services.cases.catalogue.data_import.table_reader import BrokenTable, Table, tables
 from services.cases.legacy_import import status_mapping
 from services.cases.legacy_import.column_mapping import Columns
 from services.cases.legacy_import.headers import ROWS, Header, find_header

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
+from chassis.util.spreadsheets.cells import plain_code, word
 from contracts.identity_documents import birth_date, recognized
 from services.cases import validation
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
-from services.cases.catalogue.data_import.cells import plain_code, word
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.empty_value_markers import is_no_answer
 from services.cases.legacy_import.legacy_case import LegacyCase

@@ -8,10 +8,10 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Final, NamedTuple
 
+from chassis.util.spreadsheets.cells import folded, plain_code, word
+from chassis.util.spreadsheets.footers import FOOTER, is_footer, is_labelled
+from chassis.util.spreadsheets.table_reader import Row
 from contracts.identity_documents import recognized
-from services.cases.catalogue.data_import.cells import folded, plain_code, word
-from services.cases.catalogue.data_import.footers import FOOTER, is_footer, is_labelled
-from services.cases.catalogue.data_import.table_reader import Row
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.column_mapping import Columns
 from services.cases.legacy_import.tables import (

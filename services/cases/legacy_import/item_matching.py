@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from services.cases.catalogue.data_import.cells import plain_code, word
+from chassis.util.spreadsheets.cells import plain_code, word
 from services.cases.catalogue.model import LANGUAGES, Catalogue, ServiceItem
 from services.cases.legacy_import.column_mapping import Columns
 

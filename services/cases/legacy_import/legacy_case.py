@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final, NamedTuple
 
+from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
 from contracts import typed
-from services.cases.catalogue.data_import.cells import ROUNDED, folded, plain_code
 from services.cases.catalogue.model import ServiceItem
 from services.cases.legacy_import import status_mapping, value_parsers
 from services.cases.legacy_import.empty_value_markers import is_no_date

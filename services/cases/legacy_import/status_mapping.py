@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Final
 
-from services.cases.catalogue.data_import.cells import word
+from chassis.util.spreadsheets.cells import word
 from services.cases.legacy_import.value_parsers import ACCEPTED, CORRECTING, ENDED, SUBMITTED, SUSPENDED
 
 STATES: Final = (SUBMITTED, ACCEPTED, CORRECTING, SUSPENDED, ENDED)

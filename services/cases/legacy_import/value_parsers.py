@@ -12,10 +12,10 @@ from datetime import UTC, date, datetime, time, timedelta, timezone
 from typing import Final
 
 from chassis.domain.working_days import LOCAL
+from chassis.util.spreadsheets.cells import folded
 from contracts import typed
 from contracts.credit_codes import credit_code
 from contracts.identity_documents import recognized
-from services.cases.catalogue.data_import.cells import folded
 
 _CLOCK: Final = (
     r"(?P<half>上午|下午|AM|PM)? ?(?P<hour>[0-9]{1,2})[:.时時点點](?P<minute>[0-9]{1,2})"

@@ -6,8 +6,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from chassis.util.chinese_scripts import to_simplified
 from services.cases.catalogue.applicant_facts import MARK
-from services.cases.catalogue.chinese_scripts import to_simplified
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.joint_parts import store as joint_store

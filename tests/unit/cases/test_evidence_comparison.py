@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.cases.catalogue.chinese_scripts import to_simplified
+from chassis.util.chinese_scripts import to_simplified
 from services.cases.evidence_comparison import Method, Outcome, compare, differences, is_same
 
 TEXTS = st.text(alphabet=st.sampled_from("王小明發髮发陈陳 aBc·1２/-　Ａß年月日.'’´é\u0301üo,–"), max_size=12)

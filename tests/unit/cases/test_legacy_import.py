@@ -10,8 +10,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, day_of
-from services.cases.catalogue.data_import.footers import FOOTER
-from services.cases.catalogue.data_import.table_reader import tables
+from chassis.util.spreadsheets.footers import FOOTER
+from chassis.util.spreadsheets.table_reader import tables
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.legacy_import import attachment_folders, column_mapping, export_reader
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns

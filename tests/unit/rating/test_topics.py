@@ -5,7 +5,7 @@ import yaml
 
 from chassis.domain import topic_keywords as words
 from chassis.domain.topic_keywords import sentences_of, topics_in
-from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
+from chassis.util.chinese_scripts import to_simplified, to_traditional
 from services.rating.encounters.score_reasons import REASONS
 from services.rating.topics.grouping import MESSAGES, RATINGS, Feedback, Scope, group
 

@@ -13,12 +13,12 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any, Final
 
+from chassis.domain.department_codes import department_of
+from chassis.util.chinese_scripts import to_simplified, to_traditional
+from chassis.util.spreadsheets.cells import ROUNDED, bare_number, folded, plain_code, word
+from chassis.util.spreadsheets.footers import FOOTER, is_footer
+from chassis.util.spreadsheets.table_reader import BrokenTable, Row, tables
 from contracts import typed
-from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
-from services.cases.catalogue.data_import.cells import ROUNDED, bare_number, folded, plain_code, word
-from services.cases.catalogue.data_import.footers import FOOTER, is_footer
-from services.cases.catalogue.data_import.table_reader import BrokenTable, Row, tables
-from services.cases.catalogue.department_codes import department_of
 from services.cases.catalogue.errors import ItemError
 
 COLUMNS: Final = {

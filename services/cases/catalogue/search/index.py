@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
+from chassis.util.chinese_scripts import to_simplified, to_traditional
 from services.cases.catalogue.search import fuzzy_match, query_coverage
 from services.cases.catalogue.search.entries import Entry, Text
 from services.cases.catalogue.search.intents import acts_in

@@ -8,7 +8,7 @@ import unicodedata
 from collections.abc import Iterable
 from functools import lru_cache
 
-from services.cases.catalogue.chinese_scripts import to_pinyin, to_simplified
+from chassis.util.chinese_scripts import to_pinyin, to_simplified
 
 MAX_TEXT_LENGTH = 200
 """The search reads only this many characters of a text. More would not make it clearer."""

@@ -12,12 +12,12 @@ import pytest
 from openpyxl.styles import Border, Font, Side
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
+from chassis.domain.department_codes import department_of
+from chassis.util.chinese_scripts import to_simplified, to_traditional
+from chassis.util.spreadsheets.table_reader import tables
 from contracts.filters import is_part
-from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.data_import.item_lists import BrokenList, read_list
-from services.cases.catalogue.data_import.table_reader import tables
-from services.cases.catalogue.department_codes import department_of
 from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, rows, saved
 

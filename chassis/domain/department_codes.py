@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from chassis.util import yaml_files
-from services.cases.catalogue.chinese_scripts import to_pinyin, to_traditional
+from chassis.util.chinese_scripts import to_pinyin, to_traditional
 
 _FILE = Path(__file__).parent / "departments.yaml"
 _REGION_PREFIX = re.compile("^(?:[\u4e00-\u9fff]{2,5}?[区县市省州]|[区县市省州])(?=[\u4e00-\u9fff]{2})")

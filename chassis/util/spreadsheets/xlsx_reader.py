@@ -16,7 +16,7 @@ from datetime import datetime
 from typing import IO, Final, NamedTuple
 from xml.etree.ElementTree import Element, ParseError, iterparse
 
-from services.cases.catalogue.data_import.number_formats import (
+from chassis.util.spreadsheets.number_formats import (
     BUILT_IN,
     Format,
     read_format,

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from services.cases.catalogue import pinyin_readings
+from chassis.util import pinyin_readings
 
 TEXTS = ("", "abc", "A证1号，B", "老年人优待证", "银行 行人", "长大了去长安", "旅游 lüyou", "重庆市重点中学")
 
@@ -31,10 +31,7 @@ def test_other_scripts_stay_in_one_piece():
 
 
 def test_pypinyin_itself_is_not_loaded():
-    script = (
-        "import sys; from services.cases.catalogue.chinese_scripts import to_pinyin"
-        "; to_pinyin('证'); print(*sys.modules)"
-    )
+    script = "import sys; from chassis.util.chinese_scripts import to_pinyin; to_pinyin('证'); print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()
-    assert "services.cases.catalogue.pinyin_readings" in loaded
+    assert "chassis.util.pinyin_readings" in loaded
     assert "pypinyin" not in loaded

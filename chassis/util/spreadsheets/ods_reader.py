@@ -9,13 +9,13 @@ from collections.abc import Iterator
 from typing import Final
 from xml.etree.ElementTree import Element, iterparse
 
-from services.cases.catalogue.data_import.number_formats import (
+from chassis.util.spreadsheets.number_formats import (
     read_format,
     text_of_duration,
     text_of_percentage,
     with_zeros,
 )
-from services.cases.catalogue.data_import.xlsx_reader import Cells, Range, Sheet, text_of_iso_date, with_merged
+from chassis.util.spreadsheets.xlsx_reader import Cells, Range, Sheet, text_of_iso_date, with_merged
 
 _PART: Final = "content.xml"
 _TABLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"

@@ -13,10 +13,10 @@ from typing import Any, Final
 
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum, ZipError
 
+from chassis.util.spreadsheets import ods_reader, xlsx_reader
+from chassis.util.spreadsheets.number_formats import text_of_moment, text_of_number
+from chassis.util.spreadsheets.xlsx_reader import Cells, Range, Sheet, with_merged
 from contracts.encodings import decode
-from services.cases.catalogue.data_import import ods_reader, xlsx_reader
-from services.cases.catalogue.data_import.number_formats import text_of_moment, text_of_number
-from services.cases.catalogue.data_import.xlsx_reader import Cells, Range, Sheet, with_merged
 
 Row = tuple[int, list[str]]
 """The number of the line or row, counted from 1, and the texts of its cells."""

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from itertools import dropwhile
 from typing import Final
 
-from services.cases.catalogue.chinese_scripts import to_simplified
+from chassis.util.chinese_scripts import to_simplified
 
 FOOTER: Final = "a total, a signature or a remark"
 

@@ -9,7 +9,7 @@ from functools import cache
 
 from opencc import OpenCC
 
-from services.cases.catalogue import pinyin_readings
+from chassis.util import pinyin_readings
 
 _SHAPES = str.maketrans("户説閲羣税脱衞", "戶說閱群稅脫衛")
 """Characters for which our pages use a more common shape than OpenCC's Hong Kong table."""
