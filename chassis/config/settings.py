@@ -13,6 +13,7 @@ from urllib.parse import unquote, urlsplit
 from pydantic import AfterValidator, Field, SecretStr, ValidationError
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from chassis.config import demo_mode
 from chassis.crypto.encryption import derive
 from chassis.util import time_zones
 from chassis.util.state_folder import state_folder
@@ -98,6 +99,10 @@ class ProcessSettings(BaseSettings):
     @property
     def is_production(self) -> bool:
         return self.environment == "production"
+
+    @property
+    def is_demo(self) -> bool:
+        return not self.is_production and demo_mode.is_demo()
 
     @cached_property
     def _hash(self) -> int:
@@ -206,6 +211,10 @@ def load_local_environment() -> None:
             f"{state_folder() / 'environment'} is missing: run `make up` or `onehall up` first, or set"
             " ONEHALL_ENVIRONMENT and the rest by hand"
         )
+    cases = "ONEHALL_CASES_DATABASE_URL"
+    if os.environ.get(cases, written.get(cases)) != written.get(cases):
+        # this database belongs to another platform, into which no command may publish the demo's items
+        os.environ.setdefault(demo_mode.VARIABLE, "off")
     for name, value in written.items():
         os.environ.setdefault(name, value)
 

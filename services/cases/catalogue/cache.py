@@ -8,6 +8,7 @@ from collections import OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from chassis.config.demo_mode import is_demo
 from chassis.db.database import Database, Session
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
@@ -31,7 +32,7 @@ _MAX_CACHED_VERSIONS = 1_000
 class LiveCatalogue:
     """The published catalogue in the memory of one process, shared by all calls.
 
-    The first access publishes the shipped items and loads the catalogue. After that, a timer loads newer versions, so
+    The first access updates the shipped items and loads the catalogue. After that, a timer loads newer versions, so
     that no call waits for them: building the index of a large imported list takes longer than many calls.
     """
 
@@ -69,9 +70,9 @@ class LiveCatalogue:
 
 def published(database: Database, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
     """Publish the shipped items that are newer than the published ones, and load the catalogue without its search
-    index."""
+    index. Only the demo gets items that it does not have yet."""
     with database.transaction() as session:
-        publishing.seed(session, yaml_loader.read_shipped(), clock.now())
+        publishing.seed(session, yaml_loader.read_shipped(), clock.now(), adds_items=is_demo())
     with database.transaction() as session:
         return load(session, referrals=referrals)
 

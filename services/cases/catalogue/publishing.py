@@ -112,8 +112,12 @@ def new_versions_of_import(
     return new_versions
 
 
-def seed(session: Session, descriptions: Sequence[dict[str, Any]], at: datetime) -> Published:
+def seed(
+    session: Session, descriptions: Sequence[dict[str, Any]], at: datetime, *, adds_items: bool = True
+) -> Published:
     """Publish shipped items that are newer than the published ones. A replica of an older release changes nothing.
+
+    Without `adds_items`, the items that an earlier release has published get their fixes, and no other one is added.
 
     If a city has published its own version of an item, that one stays: its department, its region or its closing must
     not change with a release.
@@ -123,6 +127,8 @@ def seed(session: Session, descriptions: Sequence[dict[str, Any]], at: datetime)
     with the published ones.
     """
     current = store.load_published_versions(session)
+    if not adds_items:
+        descriptions = [each for each in descriptions if each["code"] in current]
     own = {code for code, before in current.items() if before.origin != SHIPPED}
     new_versions = [each for each in descriptions if is_newer(each, current)]
     for each in descriptions:

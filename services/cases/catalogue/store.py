@@ -20,6 +20,7 @@ _PUBLISHED_VERSIONS = text(
     "SELECT code, version, v.origin, v.digest FROM published_items JOIN item_versions v USING (code, version)"
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
+_HAS_SHIPPED = text("SELECT EXISTS (SELECT FROM item_versions WHERE origin = 'shipped')")
 _CONTENTS = text(
     "SELECT v.content FROM item_versions v"
     " JOIN jsonb_to_recordset(CAST(:wanted AS jsonb)) AS wanted(code text, version integer) USING (code, version)"
@@ -91,6 +92,11 @@ def load_published_versions(session: Session) -> dict[str, PublishedVersion]:
 
 def list_published(session: Session) -> list[tuple[str, int]]:
     return [(code, version) for code, version in session.execute(_PUBLISHED)]
+
+
+def has_shipped(session: Session) -> bool:
+    """Return whether a shipped item was ever published here, as releases until 0.4 did on every platform."""
+    return bool(session.execute(_HAS_SHIPPED).scalar_one())
 
 
 def load_versions(session: Session, keys: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:

@@ -1,0 +1,21 @@
+"""Whether this platform is the demo, with its accounts, service items, halls and offices.
+
+A local platform is, unless `ONEHALL_DEMO` is `off`. A production platform never is, so its deployment does not pass the
+variable, and it is in no class of settings.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from typing import Final
+
+VARIABLE: Final = "ONEHALL_DEMO"
+ON: Final = ("on", "true", "yes", "1")
+OFF: Final = ("off", "false", "no", "0")
+
+
+def is_demo(environment: Mapping[str, str] | None = None) -> bool:
+    """Return whether the platform with these variables is the demo. The default is the environment of this process."""
+    values = os.environ if environment is None else environment
+    return values.get("ONEHALL_ENVIRONMENT") != "production" and values.get(VARIABLE, "").strip().lower() not in OFF
