@@ -9,7 +9,9 @@ from typing import Any
 from chassis.db.database import Session
 from contracts import access
 from contracts.actors import STAFF_ROLES
+from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from contracts.staff_import import SHEET_ROLES, ListedStaff
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
 from services.identity.audit_log.commands import record_access
@@ -48,6 +50,30 @@ def list_page(
     rows = store.list_members(session, after or "", limit + 1, role=role, department=department)
     following = rows[limit - 1].username if len(rows) > limit else None
     return {"items": [_plain(row) for row in rows[:limit]], "next": following}
+
+
+def list_for_sheet(session: Session) -> list[ListedStaff]:
+    """Return the staff whom a sheet may have: not operators, auditors and disabled accounts."""
+    return [
+        ListedStaff(
+            username=member["username"],
+            name=member["name"],
+            roles=member["roles"],
+            department=member["department"],
+            hall=member["hall"],
+        )
+        for member in list_members(session, batch=MAX_LISTED)
+        if member["disabled_at"] is None and set(member["roles"]) <= set(SHEET_ROLES)
+    ]
+
+
+def in_use(session: Session) -> InUse:
+    """Return the departments and halls of staff and clients, which must not be deleted from the directory."""
+    rows = store.list_in_use(session)
+    return {
+        "departments": sorted({row.department for row in rows if row.department}),
+        "halls": sorted({row.hall for row in rows if row.hall}),
+    }
 
 
 def list_working(tx: Transaction, role: str, department: str | None) -> list[dict[str, str | None]]:

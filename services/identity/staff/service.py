@@ -7,9 +7,12 @@ from contextlib import contextmanager
 from typing import Any
 
 from chassis.runtime.rpc import rpc
+from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput
+from contracts.staff_import import ListedStaff, StaffImportResult, StaffRow
+from services.identity.accounts.roles import require_operator
 from services.identity.base import IdentityBase, rpc_in_transaction
-from services.identity.staff import commands, onboarding, queries
+from services.identity.staff import bulk_import, commands, onboarding, queries
 from services.identity.staff.operator_auth import require_fresh_operator, require_present_operator
 from services.identity.transaction import Transaction
 
@@ -26,6 +29,27 @@ class StaffEntrypoints(IdentityBase):
             return queries.list_page(tx.session, role, department, after, PAGE_SIZE)
 
     list_staff_of = rpc_in_transaction(queries.list_working)
+
+    @rpc
+    def get_in_use(self) -> InUse:
+        with self._transaction() as tx:
+            require_operator(tx.actor)
+            return queries.in_use(tx.session)
+
+    @rpc
+    def list_staff_for_sheet(self, session: str) -> list[ListedStaff]:
+        with self._transaction() as tx:
+            require_present_operator(tx, session)
+            return queries.list_for_sheet(tx.session)
+
+    @rpc
+    def import_staff(
+        self, session: str, rows: list[StaffRow], dry_run: bool = False, disable_missing: bool = False
+    ) -> StaffImportResult:
+        call = self._call()
+        with call.transaction() as tx:
+            require_fresh_operator(tx, session, counted=not dry_run)
+        return bulk_import.import_staff(call, rows, dry_run=dry_run, disable_missing=disable_missing)
 
     @rpc
     def find_staff_member(self, session: str, username: str) -> str:

@@ -15,6 +15,8 @@ from services.identity.accounts.roles import OFFICER, OFFICER_ONLY_ROLES, Post
 
 _ACCOUNT = tables.accounts.c
 _POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
+# written exactly as in the index, because otherwise PostgreSQL does not use the index
+_IS_LISTED = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +91,12 @@ def list_members(
     if department is not None:
         found = found.where(_ACCOUNT.department == department)
     return list(session.execute(found.order_by(_ACCOUNT.username).limit(limit)))
+
+
+def list_in_use(session: Session) -> list[Row[Any]]:
+    """Return each pair of `department` and `hall` that a member of staff or a client has, also a disabled one."""
+    staff = select(_ACCOUNT.department, _ACCOUNT.hall).where(_IS_LISTED, _ACCOUNT.closed_at.is_(None))
+    return list(session.execute(staff.union(select(tables.clients.c.department, tables.clients.c.hall))))
 
 
 def list_working(session: Session, role: str, department: str | None, limit: int) -> list[Row[Any]]:
