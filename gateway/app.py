@@ -16,7 +16,7 @@ from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
 from chassis.webhooks.ssrf_guard import Resolver
-from gateway import api, asyncapi, health_check, openapi
+from gateway import api, asyncapi, city, health_check, openapi
 from gateway.api.cases.acting_staff_names import NAME_TTL_SECONDS
 from gateway.api.documents.resumable_uploads import TusVersionMiddleware
 from gateway.auth.external_login_client import ExternalLoginClient
@@ -184,7 +184,9 @@ def _handle_errors(app: FastAPI) -> None:
 async def _lifespan(app: FastAPI) -> AsyncIterator[None]:
     temp_dirs.remove_abandoned()
     app.state.rpc.start()
+    await city.load(app.state.rpc)
     background_tasks = [
+        asyncio.create_task(city.follow(app.state.rpc)),
         asyncio.create_task(app.state.files.checker.keep_working()),
         asyncio.create_task(consume_forever(app.state.rpc, app.state.listeners)),
         asyncio.create_task(run_health_checks(*app.state.file_parts)),

@@ -18,6 +18,7 @@ from tests.sharding import ShardScheduling, number_of
 from tests.support.browsers.shared_browser import SHARED
 from tests.support.factories.demo_users import People
 from tests.support.fakes import push_service
+from tests.support.gateway.city import set_city
 from tests.support.repository import ROOT
 from tests.support.servers.platforms import fresh
 
@@ -60,6 +61,12 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 def pytest_sessionfinish() -> None:
     SHARED.close()
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol() -> None:
+    """Reset the gateway's city, which is a global, before the fixtures of each test."""
+    set_city()
 
 
 @pytest.fixture(scope="module", autouse=True)

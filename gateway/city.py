@@ -1,0 +1,136 @@
+"""The city's directory and site settings, as this process knows them.
+
+`cases` stores them. A background task polls it, so a page reads them from memory and makes no call for them. They are
+a global of the process, because names are needed wherever a text is translated, also outside of requests.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import logging
+from typing import TYPE_CHECKING, Final
+
+from chassis.util.poll_intervals import scaled
+from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code
+from contracts.errors import ServiceUnavailable
+from gateway.rpc_methods import cases
+
+if TYPE_CHECKING:
+    from gateway.rpc.calls import Calls
+
+log = logging.getLogger(__name__)
+
+POLL_SECONDS: Final = 3.0
+RETRY_SECONDS: Final = 0.2
+"""The pause while a process that has just started waits for `cases`. Until then, its pages lack names."""
+START_SECONDS: Final = 5.0
+"""How long a process waits for the city before it starts without it."""
+
+UNKNOWN: Final[City] = {
+    "tag": "",
+    "source": "database",
+    "is_declared": False,
+    "directory": empty_directory(),
+    "site": {},
+}
+"""The city until `cases` has responded."""
+
+
+class CurrentCity:
+    """A city with its entries by their codes. Closed entries keep their names, but are not offered in lists."""
+
+    def __init__(self, city: City) -> None:
+        self.city = city
+        self.site = city["site"]
+        self.directory = city["directory"]
+        self._regions = {each["code"]: each for each in self.directory["regions"]}
+        self._departments = {each["code"]: each for each in self.directory["departments"]}
+        self._offices = {each["code"]: each for each in self.directory["offices"]}
+        self._halls = {each["code"]: each for each in self.directory["halls"]}
+        self.open_regions = [each for each in self.directory["regions"] if not each.get("closed")]
+        self.open_departments = [each for each in self.directory["departments"] if not each.get("closed")]
+        self.open_offices = [each for each in self.directory["offices"] if not each.get("closed")]
+        self.open_halls = [each for each in self.directory["halls"] if not each.get("closed")]
+
+    @property
+    def is_known(self) -> bool:
+        """Whether `cases` has responded since this process started."""
+        return self.city is not UNKNOWN
+
+    def region(self, code: str | None) -> Region | None:
+        return self._regions.get(code or "")
+
+    def department(self, code: str | None) -> Department | None:
+        return self._departments.get(code or "")
+
+    def office(self, department: str, region: str) -> Office | None:
+        return self._offices.get(office_code(department, region))
+
+    def hall(self, code: str | None) -> Hall | None:
+        return self._halls.get(code or "")
+
+    def region_name(self, code: str | None) -> Text | None:
+        return found["name"] if (found := self.region(code)) else None
+
+    def department_name(self, code: str | None) -> Text | None:
+        return found["name"] if (found := self.department(code)) else None
+
+    def hall_name(self, code: str | None) -> Text | None:
+        return found["name"] if (found := self.hall(code)) else None
+
+
+_current = CurrentCity(UNKNOWN)
+_requests = itertools.count(1)
+_last_answered = 0
+
+
+def current() -> CurrentCity:
+    return _current
+
+
+def use(city: City) -> None:
+    """Make `city` the current one."""
+    global _current
+    _current = CurrentCity(city)
+
+
+async def refresh(rpc: Calls) -> None:
+    """Ask `cases` for the city now, so that the page after a save shows it. If that fails, the last city stays."""
+    await _fetch(rpc)
+
+
+async def load(rpc: Calls) -> None:
+    """Ask for the city when the process starts. Pages that need no `cases` work without it, so the wait is limited."""
+    try:
+        async with asyncio.timeout(START_SECONDS):
+            await _fetch(rpc)
+    except TimeoutError:
+        log.debug("`cases` has not responded yet, so the process starts without the directory")
+
+
+async def follow(rpc: Calls) -> None:
+    """Poll `cases` until this task is cancelled."""
+    last: Exception | None = None
+    while True:
+        error = await _fetch(rpc)
+        if error is not None and last is None:
+            # only once: `cases` is down, or of a release without a directory, and the next attempts say the same
+            log.info("the directory cannot be refreshed (%s), so the last one stays in use", type(error).__name__)
+        last = error
+        is_waiting = isinstance(error, ServiceUnavailable) and not _current.is_known
+        await asyncio.sleep(RETRY_SECONDS if is_waiting else scaled(POLL_SECONDS))
+
+
+async def _fetch(rpc: Calls) -> Exception | None:
+    global _last_answered
+    request = next(_requests)
+    try:
+        city = await rpc.call(cases.get_city, _current.city["tag"] or None)
+        # the response to a poll may arrive after that to a later refresh
+        if city is not None and request > _last_answered:
+            use(city)
+        _last_answered = max(_last_answered, request)
+    except Exception as error:  # no error may end the polling, or fail a save that has succeeded
+        return error
+    return None
