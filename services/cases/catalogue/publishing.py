@@ -127,8 +127,7 @@ def seed(
     with the published ones.
     """
     current = store.load_published_versions(session)
-    if not adds_items:
-        descriptions = [each for each in descriptions if each["code"] in current]
+    descriptions = [each for each in descriptions if adds_items or each["code"] in current]
     own = {code for code, before in current.items() if before.origin != SHIPPED}
     new_versions = [each for each in descriptions if is_newer(each, current)]
     for each in descriptions:
