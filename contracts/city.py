@@ -12,6 +12,14 @@ Text = dict[str, str]
 
 Kind = Literal["regions", "departments", "offices", "halls", "referrals"]
 KINDS: Final[tuple[Kind, ...]] = ("regions", "departments", "offices", "halls", "referrals")
+MAX_ENTRIES: Final[dict[Kind, int]] = {
+    "regions": 2_000,
+    "departments": 1_000,
+    "offices": 5_000,
+    "halls": 2_000,
+    "referrals": 500,
+}
+"""No change makes a directory larger than this. One that came from a places file may be."""
 
 
 class OpeningPeriod(TypedDict):
@@ -180,12 +188,14 @@ class City(TypedDict):
     """What readers get: the directory that is in force, and the site settings. `tag` changes whenever they do.
 
     `source` is `file` while `ONEHALL_PLACES_FILE` is set. Departments and halls are only checked if the directory
-    `is_declared`: in a file, or by somebody who has saved it.
+    `is_declared`: in a file, or by somebody who has saved it. `undeclared_halls` have no entry, but were in use before
+    that, and are still accepted. The directory has every department that items use, declared or not.
     """
 
     tag: str
     source: Literal["database", "file"]
     is_declared: bool
+    undeclared_halls: NotRequired[list[str]]
     directory: Directory
     site: Site
 

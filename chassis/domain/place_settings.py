@@ -13,13 +13,9 @@ from chassis.config.settings import Settings
 
 def _require_places(file: Path) -> Path:
     """Check the file of places when the process starts. Raise `InvalidPlacesFile` if it is invalid."""
-    from chassis.domain import (  # slow to load, and most processes with these settings have no such file
-        places,
-        service_referrals,
-    )
+    from chassis.domain import places_file  # slow to load, and most processes with these settings have no such file
 
-    places.read(file)
-    service_referrals.read(file)
+    places_file.read(file)
     return file
 
 

@@ -18,7 +18,8 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database, Session
-from chassis.domain import places
+from chassis.domain import places_file
+from chassis.domain.places import Places
 from chassis.domain.calendars import published
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
@@ -134,7 +135,8 @@ def _invent_messages(people: list[Person], staff: Staff, last: date) -> None:
     """Write the invented messages if there are none yet. Then group them by what they say, as the platform does at
     night."""
     chosen = settings.load(RatingSettings)
-    calendars, known = published(chosen.calendar_file), places.read(chosen.places_file)
+    calendars = published(chosen.calendar_file)
+    known = Places.of(places_file.read(chosen.places_file or places_file.SHIPPED_FILE))
     database = Database(settings.database_url("rating"), pool_size=1)
 
     @contextmanager

@@ -9,18 +9,17 @@ from functools import cache
 from typing import Any
 
 from chassis.db.database import Session
-from chassis.domain import service_referrals
-from chassis.domain.actor_region import RegionalActorProvider
+from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.runtime.rpc_delegation import RpcWith
-from chassis.runtime.service import Service
 from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
+from contracts.city import City
 from contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.office_directory import Places
-from services.cases.cross_region.office_directory import read as read_places
+from services.cases.city.live import LiveCity
 from services.cases.encryption import ciphers_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction
@@ -28,26 +27,24 @@ from services.cases.workflow import roles
 from services.cases.workflow.deadlines import Escalation, Rules
 
 CATALOGUE = LiveCatalogue()
+CITY = LiveCity()
 
 
-class CasesBase(Service):
-    actor: Actor = RegionalActorProvider()
+class CasesBase(RegionalService):
     settings_class = CasesSettings
     settings: CasesSettings
 
     @property
     def catalogue(self) -> Catalogue:
-        return CATALOGUE.current(self.database, self._service_referrals)
+        return CATALOGUE.current(self.database, CITY.current(self.database, self.settings).referrals)
 
     @property
-    def _places(self) -> Places:
-        """The halls and competent offices of the tenant."""
-        return read_places(self.settings.places_file)
+    def places(self) -> Places:
+        return CITY.current(self.database, self.settings).places
 
     @property
-    def _service_referrals(self) -> tuple[service_referrals.ServiceReferral, ...]:
-        """Service referrals: things that people search for here although other offices handle them."""
-        return service_referrals.read(self.settings.places_file)
+    def city(self) -> City:
+        return CITY.city(self.database, self.settings, self.catalogue)
 
     def _open_item(self, code: str, version: int | None) -> ServiceItem | None:
         """Return an item in the previous version that somebody has filled in, if its form can still be filed."""
@@ -94,7 +91,7 @@ class CasesBase(Service):
             read_catalogue=read_catalogue,
             calendars=published(self.settings.calendar_file),
             rules=_rules(self.settings),
-            places=self._places,
+            places=CITY.within(session, self.settings).places,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
         )

@@ -25,12 +25,12 @@ from services.cases.application_payload import Application
 from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
 from services.cases.attachments.service import AttachmentEntrypoints
-from services.cases.base import CATALOGUE, rpc_in_transaction
+from services.cases.base import rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
 from services.cases.catalogue import home_page, listing
-from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import Filter
+from services.cases.city.service import CityEntrypoints
 from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
 from services.cases.cross_region import issuing_authority
@@ -82,6 +82,7 @@ DEADLINE_EVENTS = (deadline_timers.CLOCK, declaration_checks.DEADLINE_EVENT, EVI
 class CasesService(
     AppointmentEntrypoints,
     AttachmentEntrypoints,
+    CityEntrypoints,
     DeclarationEntrypoints,
     DocumentEntrypoints,
     DraftEntrypoints,
@@ -162,9 +163,9 @@ class CasesService(
         described = joint_documents.shown(catalogue, item)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
-            **issuing_authority.shown_name(self._places, item, item.region),
-            "region_name": self._places.name_of(item.region),
-            "contacts": contacts_of(self._places, item.department, item.region),
+            **issuing_authority.shown_name(self.places, item, item.region),
+            "region_name": self.places.name_of(item.region),
+            "contacts": contacts_of(self.places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),
         }
 
@@ -211,7 +212,7 @@ class CasesService(
         )
         begun = self._open_item(item, item_version)
         try:
-            filing = commands.prepare_filing(self.catalogue, self.actor, application, self._places, begun)
+            filing = commands.prepare_filing(self.catalogue, self.actor, application, self.places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
                 before = commands.find_filed(tx, application)
@@ -377,12 +378,12 @@ class CasesService(
     def list_halls_without(self, region: str) -> list[str]:
         """Return the halls whose officers do not handle cases of this region. Only gateways of previous releases call
         this."""
-        return self._places.halls_without(region)
+        return self.places.halls_without(region)
 
     @rpc
     def list_halls_for(self, region: str) -> list[str]:
         """Return the halls whose officers are competent in this region. Anybody may know where halls are."""
-        return [hall.code for hall in self._places.halls_for(region)]
+        return [hall.code for hall in self.places.halls_for(region)]
 
     @rpc
     def get_names(
@@ -393,7 +394,7 @@ class CasesService(
         halls: list[str] | None = None,
     ) -> dict[str, dict[str, dict[str, str]]]:
         """Return the names of places and service items that other services know by their codes."""
-        return code_labels.get_names(self.catalogue, self._places, departments, regions, items, halls)
+        return code_labels.get_names(self.catalogue, self.places, departments, regions, items, halls)
 
     @rpc
     def list_places(self, department: str) -> dict[str, dict[str, dict[str, str]]]:
@@ -401,7 +402,7 @@ class CasesService(
 
         Officers at a region's hall only get the places in their region.
         """
-        return code_labels.list_places(self._places, department, self.actor.region)
+        return code_labels.list_places(self.places, department, self.actor.region)
 
     @rpc
     def trigger_event(self, subscription: str, event_type: str) -> dict[str, Any]:
@@ -445,10 +446,6 @@ class CasesService(
     @on_due(deadline_timers.RECOUNT)
     def on_recount(self, session: Session, due: Due) -> None:
         deadline_timers.recount_from_history(self.within(session), due)
-
-    @timer(interval=POLL_SECONDS, wakes_on="catalogue_revision")
-    def refresh_catalogue(self) -> None:
-        CATALOGUE.refresh(self.database, self._service_referrals)
 
     @timer(interval=600)
     def prune_looks(self) -> None:

@@ -6,21 +6,24 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from chassis.db.database import Session
-from chassis.domain import places
-from chassis.domain.actor_region import RegionalActorProvider
+from chassis.domain import places_file
+from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
+from chassis.domain.places import Places
 from chassis.runtime.rpc_delegation import RpcWith
-from chassis.runtime.service import Service
 from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
 
 
-class RatingBase(Service):
-    actor: Actor = RegionalActorProvider()
+class RatingBase(RegionalService):
     settings_class = RatingSettings
     settings: RatingSettings
+
+    @property
+    def places(self) -> Places:
+        return Places.of(places_file.read(self.settings.places_file or places_file.SHIPPED_FILE))
 
     @contextmanager
     def transaction(self) -> Iterator[Transaction]:
@@ -35,8 +38,7 @@ class RatingBase(Service):
 
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
         calendars = published(self.settings.calendar_file)
-        known = places.read(self.settings.places_file)
-        return Transaction(session, actor, clock.now(), calendars, self.settings, known)
+        return Transaction(session, actor, clock.now(), calendars, self.settings, self.places)
 
 
 rpc_in_transaction = RpcWith(RatingBase.transaction)

@@ -52,15 +52,20 @@ class LiveCatalogue:
                     self._catalogue = _prepared(published(database, referrals))
         return self._catalogue
 
-    def refresh(self, database: Database, referrals: Sequence[ServiceReferral] = ()) -> None:
-        """Load the catalogue again if its revision has changed. Until that is done, other calls read the old
-        snapshot."""
+    def refresh(
+        self, database: Database, referrals: Sequence[ServiceReferral] = (), revision: int | None = None
+    ) -> None:
+        """Load the catalogue again if its revision or the referrals have changed. Until that is done, other calls read
+        the old snapshot. `revision` saves a statement if the caller has just read it."""
         if self._catalogue is None:
             self.current(database, referrals)
+        elif (revision, referrals) == (self._catalogue.revision, self._catalogue.referrals):
+            return
         elif self._loading.acquire(blocking=False):
             try:
                 with database.transaction() as session:
                     is_old = store.get_revision(session) != self._catalogue.revision
+                    is_old = is_old or referrals != self._catalogue.referrals
                     newer = load(session, self._catalogue, referrals) if is_old else None
                 if newer is not None:
                     self._catalogue = _prepared(newer)

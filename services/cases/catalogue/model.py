@@ -280,7 +280,7 @@ class Catalogue:
         described = (item for item in known.values() if "official_code" in item.description and item.is_online)
         self._official = {item.description["official_code"]: item for item in described}
         self._items = {code: item for code, item in known.items() if self._official.get(code, item) is item}
-        self._referrals = referrals
+        self.referrals = referrals
         self.systems = systems
         self.revision = revision
 
@@ -376,14 +376,14 @@ class Catalogue:
     @cached_property
     def index(self) -> Index:
         """The search index. It is built when the catalogue is loaded, because that takes longer than any search."""
-        return Index([*(item.entry for item in self._items.values()), *map(entry_of_referral, self._referrals)])
+        return Index([*(item.entry for item in self._items.values()), *map(entry_of_referral, self.referrals)])
 
     def search(self, q: str | None) -> Search:
         if not (q and q.strip()):
             return Search(list(self._listed))
         items, found = self.all(), self.index.search(q)
         referrals = [
-            self._referrals[position - len(items)]
+            self.referrals[position - len(items)]
             for position in takewhile(lambda at: at >= len(items), found.positions)
         ]
         return Search(

@@ -4,6 +4,7 @@ its region."""
 from __future__ import annotations
 
 from dataclasses import asdict
+from itertools import islice
 from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
@@ -17,9 +18,9 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     """Return `office` (address, phone and hours of the department in this region) and `halls`, the nearest first.
 
     If the department has no phone number of its own, `office` has the number of the nearest hall. Values that the
-    tenant's file of places does not have are None.
+    directory does not have are None.
     """
-    halls = places.halls_for(region)[:_MAX_HALLS]
+    halls = list(islice((hall for hall in places.halls_for(region) if hall.hosts(department)), _MAX_HALLS))
     office = places.office_of(department, region)
     hall = halls[0].contact if halls else UNKNOWN
     phone_contact = office if office.phone else hall
@@ -31,11 +32,11 @@ def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
     """Return the contacts of a case, as `contacts_of` does. `halls` are where the applicant collects the result.
 
     If a hall took the case for another region, the result is collected at that hall, because the paper documents go
-    back there.
+    back there, unless it has closed since.
     """
     found = contacts_of(places, case.department, case.region)
     filed = places.halls.get(case.filed_hall or "")
-    return found | {"halls": [_hall_view(filed)]} if filed else found
+    return found | {"halls": [_hall_view(filed)]} if filed and not filed.is_closed else found
 
 
 def _hall_view(hall: Hall) -> dict[str, Any]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from chassis.domain.places import Office
 from contracts.errors import Fault, InvalidInput, NotFiledHere
 from contracts.regions import is_within
 from services.cases.catalogue.model import ServiceItem
@@ -13,7 +12,7 @@ from services.cases.workflow.case import Case
 
 def require_office(case: Case, places: Places) -> None:
     """Raise `InvalidInput` unless the department of the case has an office in the region of the case."""
-    if Office(case.department, case.region) not in places.offices:
+    if places.office(case.department, case.region) is None:
         known = [f"{each.department} {each.region}" for each in places.offices]
         raise InvalidInput([Fault(pointer="/to", rule="enum", value=known)])
 

@@ -34,7 +34,7 @@ class JointEntrypoints(CasesBase):
         application = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
         begun = self._open_item(item, item_version)
         try:
-            joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self._places, begun)
+            joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self.places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
                 before = commands.find_filed(tx, application)

@@ -333,6 +333,21 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE city_pictures (
+    digest text NOT NULL,
+    content bytea NOT NULL
+);
+
+CREATE TABLE city_versions (
+    revision integer NOT NULL,
+    directory jsonb,
+    is_declared boolean NOT NULL,
+    undeclared_halls text[] NOT NULL,
+    site jsonb NOT NULL,
+    saved_at timestamp with time zone NOT NULL,
+    saved_by text NOT NULL
+);
+
 CREATE TABLE counted_answers (
     number text NOT NULL,
     made_by text NOT NULL,
@@ -1077,7 +1092,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0084');
+INSERT INTO alembic_version VALUES ('0085');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1153,6 +1168,12 @@ ALTER TABLE ONLY catalogue_revision
 
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY city_pictures
+    ADD CONSTRAINT city_pictures_pkey PRIMARY KEY (digest);
+
+ALTER TABLE ONLY city_versions
+    ADD CONSTRAINT city_versions_pkey PRIMARY KEY (revision);
 
 ALTER TABLE ONLY counted_answers
     ADD CONSTRAINT counted_answers_pkey PRIMARY KEY (number);

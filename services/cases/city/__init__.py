@@ -1,0 +1,1 @@
+"""The city's own data: its directory (regions, departments, offices, halls, referrals) and its site settings."""

@@ -1,0 +1,121 @@
+"""Changes the directory and the site settings. Each change is a new version, and an entry in the change log."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any, Final
+
+from chassis.db import change_log
+from contracts.city import KINDS, ChangeResult, Directory, DirectoryChange, EntryDifference, InUse, Site
+from contracts.errors import Fault, InvalidInput, TextChanged
+from services.cases.catalogue import store as catalogue_store
+from services.cases.city import changes, directory_rules, site_rules, store, usage
+from services.cases.city.editing import Editing
+
+MAX_PICTURE_MB: Final = 5
+_PICTURES: Final = ("logo", "picture")
+_MAX_LOGGED_CODES: Final = 10
+
+
+def change_directory(
+    editing: Editing, change: DirectoryChange, revision: int, in_use: InUse, dry_run: bool = False
+) -> ChangeResult:
+    """Add, replace and delete entries: all of them, or none if there are errors.
+
+    Raise `TextChanged` if somebody else has changed one of these entries since `revision`.
+    """
+    session = editing.session
+    if not dry_run:
+        catalogue_store.lock(session)
+    version = store.load_newest(session)
+    if editing.places_file is not None:
+        errors = [directory_rules.error("regions", "", "", "places-file")]
+        return {"revision": version.revision, "differences": [], "errors": errors}
+    # until the first save any department was accepted, so those of staff and clients get entries
+    adopted = () if version.is_declared else in_use["departments"]
+    before = editing.directory_of(version, adopted)
+    put, errors = directory_rules.cleaned(change["put"], before)
+    after = changes.applied(before, put, change.get("delete", {}))
+    differences = changes.differences(before, after)
+    if revision != version.revision:
+        read = editing.directory_of(_read_before(editing, revision, version), adopted)
+        since = {(each["kind"], each["code"]) for each in changes.differences(read, before)}
+        if conflict := next((each for each in differences if (each["kind"], each["code"]) in since), None):
+            raise TextChanged("directory", f"{conflict['kind']}/{conflict['code']}", version.revision)
+    errors += directory_rules.errors_between(before, after, differences)
+    errors += usage.errors_of_deletions(editing, after, differences, in_use)
+    errors = list({(each["kind"], each["code"], each["field"], str(each["values"])): each for each in errors}.values())
+    if errors or dry_run or not differences:
+        return {"revision": version.revision, "differences": differences, "errors": errors}
+    saved = save_directory(editing, version, after, differences, in_use)
+    return {"revision": saved, "differences": differences, "errors": []}
+
+
+def save_directory(
+    editing: Editing, before: store.Version, directory: Directory, differences: Sequence[EntryDifference], in_use: InUse
+) -> int:
+    """Save a directory that was checked under the catalogue's lock, and return its revision."""
+    halls = before.undeclared_halls if before.is_declared else in_use["halls"]
+    undeclared = sorted(set(halls) - {each["code"] for each in directory["halls"]})
+    revision = _add(editing, replace(before, directory=directory, is_declared=True, undeclared_halls=undeclared))
+    for kind in KINDS:
+        for change in ("added", "changed", "deleted"):
+            if some := [each for each in differences if (each["kind"], each["change"]) == (kind, change)]:
+                codes = ", ".join(each["code"] for each in some[:_MAX_LOGGED_CODES])
+                more = f" and {len(some) - _MAX_LOGGED_CODES:,} more" if len(some) > _MAX_LOGGED_CODES else ""
+                fields = ", ".join(sorted({name for each in some for name in each["fields"]}))
+                what = f"{change} ({fields})" if fields else change
+                change_log.record(editing.session, kind.removesuffix("s"), codes + more, what, editing.author)
+    return revision
+
+
+def save_site(editing: Editing, site: Site, revision: int, pictures: dict[str, str] | None = None) -> int:
+    """Replace the site settings, and return the new revision. `pictures` has new pictures in base64, by their digests.
+
+    Raise `InvalidInput`, or `TextChanged` if somebody else has changed the settings since `revision`.
+    """
+    session = editing.session
+    new = site_rules.cleaned(site)
+    contents = _pictures_of(editing, new, pictures or {})
+    catalogue_store.lock(session)
+    version = store.load_newest(session)
+    if new == version.site:
+        return version.revision
+    if revision != version.revision and _read_before(editing, revision, version).site != version.site:
+        raise TextChanged("site", "site", version.revision)
+    store.add_pictures(session, contents)
+    fields = ", ".join(changes.changed_fields(version.site, new))
+    change_log.record(session, "site", "settings", f"changed ({fields})", editing.author)
+    return _add(editing, replace(version, site=new))
+
+
+def _pictures_of(editing: Editing, site: Mapping[str, Any], sent: Mapping[str, str]) -> dict[str, bytes]:
+    """Return the new pictures that the settings use. Raise `InvalidInput` if one is neither sent nor stored."""
+    contents = {}
+    for name in (name for name in _PICTURES if name in site):
+        digest = site[name]
+        try:
+            content = base64.b64decode(sent.get(digest, ""))
+        except ValueError:
+            content = b""
+        if len(content) > MAX_PICTURE_MB * 2**20:
+            raise InvalidInput([Fault(pointer=f"/{name}", rule="too-large", value={"limit": str(MAX_PICTURE_MB)})])
+        if content and hashlib.sha256(content).hexdigest() == digest:
+            contents[digest] = content
+        elif not store.has_picture(editing.session, digest):
+            raise InvalidInput([Fault(pointer=f"/{name}", rule="required", value={})])
+    return contents
+
+
+def _read_before(editing: Editing, revision: int, newest: store.Version) -> store.Version:
+    """Return the version that an editor has read. For one that never existed, everything counts as changed."""
+    return store.load(editing.session, revision) if 0 < revision < newest.revision else store.Version()
+
+
+def _add(editing: Editing, version: store.Version) -> int:
+    store.add(editing.session, replace(version, revision=version.revision + 1), editing.author)
+    catalogue_store.increment_revision(editing.session)
+    return version.revision + 1

@@ -1,0 +1,89 @@
+"""Works out the directory that is in force: the file's or the stored one, with the entries that it only implies."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from copy import deepcopy
+from pathlib import Path
+from typing import Any, Final
+
+from chassis.domain import department_codes, places_file
+from contracts.city import Department, Directory, OpeningHours, Region, Text
+from services.cases.catalogue.model import Catalogue
+from services.cases.city import texts
+from services.cases.city.store import Version
+from services.cases.cross_region.office_directory import listed_name
+
+_SHORT_NAMES: Final = {
+    "civil-affairs": "Civil Affairs",
+    "market-regulation": "Market Regulation",
+    "medical-insurance": "Medical Insurance",
+    "human-resources": "Human Resources and Social Security",
+}
+"""The English names that pages have always shown for these departments, unless a city declares them."""
+_DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
+
+
+def entered(version: Version, file: Path | None) -> Directory:
+    """Return the directory as it was entered. A places file wins over the database."""
+    if file is not None:
+        return places_file.read(file)
+    return _shipped() if version.directory is None else version.directory
+
+
+def of_demo() -> Directory:
+    directory: Any = _shipped()
+    for entry in (*directory["offices"], *directory["halls"], *directory["referrals"]):
+        if entry.pop("hours", None):
+            entry["opening"] = deepcopy(_DEMO_HOURS)
+    return with_implied(directory, dict.fromkeys(_SHORT_NAMES))
+
+
+def _shipped() -> Directory:
+    return texts.without_derived(places_file.read(places_file.SHIPPED_FILE))
+
+
+def departments_of(catalogue: Catalogue, others: Iterable[str] = ()) -> dict[str, Text | None]:
+    """Return the departments that items use and the `others`, with the name that an item has for them."""
+    found: dict[str, Text | None] = {}
+    for item in catalogue.all():
+        # reading the procedure of each of 100,000 imported items would take seconds
+        handling = sorted(item.departments) if "steps" in item.description else ()
+        for code in (item.department, item.authority, *handling):
+            found.setdefault(code)
+        found[item.department] = item.description.get("department_name") or found[item.department]
+    return found | {code: None for code in others if code and code not in found}
+
+
+def with_implied(directory: Directory, used: dict[str, Text | None]) -> Directory:
+    """Add the departments that are `used`, and those and the regions that offices and halls name, unless the directory
+    has them. So nobody reads a code, and what is in use stays accepted."""
+    departments = dict.fromkeys(each["department"] for each in directory["offices"]) | used
+    regions = dict.fromkeys(each["region"] for each in (*directory["offices"], *directory["halls"]))
+    known = {each["code"] for each in directory["departments"]}, {each["code"] for each in directory["regions"]}
+    more_departments = [_department(code, name) for code, name in departments.items() if code not in known[0]]
+    more_regions = [Region(code=code, name=listed_name(code)) for code in regions if code not in known[1]]
+    return {
+        **directory,
+        "departments": [*directory["departments"], *texts.without_derived(more_departments)],
+        "regions": [*directory["regions"], *texts.without_derived(more_regions)],
+    }
+
+
+def _department(code: str, of_item: Text | None) -> Department:
+    usual = department_codes.name_of(code) or {"zh-Hans": code}
+    name = usual | {"en": _SHORT_NAMES[code]} if code in _SHORT_NAMES else of_item or usual
+    # an item may name its department in any one language
+    return {"code": code, "name": {"zh-Hans": next(iter(name.values()))} | name}
+
+
+def for_readers(directory: Directory) -> Directory:
+    """Return the directory with all languages. What lies in a closed region or belongs to a closed department is
+    closed, too."""
+    shown = texts.completed(directory)
+    regions = {each["code"] for each in shown["regions"] if each.get("closed")}
+    departments = {each["code"] for each in shown["departments"] if each.get("closed")}
+    for entry in (*shown["offices"], *shown["halls"]):
+        if entry["region"] in regions or entry.get("department") in departments:
+            entry["closed"] = True
+    return shown

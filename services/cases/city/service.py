@@ -1,0 +1,63 @@
+"""The entrypoints of the city's directory and site settings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+
+from chassis.runtime.rpc import rpc
+from chassis.runtime.rpc_delegation import RpcWith
+from chassis.runtime.timer import timer
+from contracts.city import City
+from contracts.errors import NotPermitted, ServiceUnavailable
+from services.cases.base import CATALOGUE, CITY, CasesBase
+from services.cases.catalogue.cache import POLL_SECONDS
+from services.cases.city import commands, queries
+from services.cases.city.editing import Editing
+
+
+@contextmanager
+def _editing(service: CasesBase) -> Iterator[Editing]:
+    actor, settings = service.actor, service.settings
+    if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+        raise NotPermitted("edit_city")
+    catalogue = service.catalogue
+    with service.database.transaction() as session:
+        yield Editing(session, actor.subject, catalogue, settings.places_file, settings.message_department)
+
+
+@contextmanager
+def _saving(service: CasesBase) -> Iterator[Editing]:
+    with _editing(service) as editing:
+        yield editing
+    # the operator's next page shows the change. If this fails, the change is saved anyway, and the timer loads it
+    with suppress(ServiceUnavailable):
+        CITY.refresh(service.database, service.settings)
+
+
+class CityEntrypoints(CasesBase):
+    get_city_source = RpcWith(_editing)(queries.get_source)
+    change_directory = RpcWith(_saving)(commands.change_directory)
+    save_site = RpcWith(_saving)(commands.save_site)
+
+    @rpc
+    def get_city(self, known_tag: str | None = None) -> City | None:
+        """Return the city from memory, or None if the caller has it already. Everybody may know it."""
+        city = self.city
+        return None if city["tag"] == known_tag else city
+
+    @rpc
+    def get_city_picture(self, digest: str) -> str:
+        with self.database.transaction() as session:
+            return queries.get_picture(session, digest)
+
+    @timer(interval=POLL_SECONDS, wakes_on="catalogue_revision")
+    def refresh_catalogue(self) -> None:
+        """Load the city and the catalogue again after a change. The city comes first: the search index has its
+        referrals, and may take long to build."""
+        loaded = CITY.refresh(self.database, self.settings)
+        CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
+        self.announce_city(self.city)
+
+    def announce_city(self, city: City) -> None:
+        """Tell the other services of the city if its tag is new to them."""
