@@ -26,6 +26,7 @@ MODULES = {
     "case": "cli.commands.cases",
     "catalogue": "cli.commands.catalogue",
     "changes": "cli.commands.change_log",
+    "city": "cli.commands.city",
     "client": "cli.commands.clients",
     "delivery": "cli.commands.notification_deliveries",
     "demo": "cli.demo.command",

@@ -15,14 +15,17 @@ _USERS: Final = {
     "halls": ("大厅", "大廳", "Halls"),
     "staff": ("工作人员或对接系统", "工作人員或對接系統", "Staff or API clients"),
     "subscriptions": ("事件订阅或共享协议", "事件訂閱或共享協議", "Subscriptions or agreements"),
-    "settings": ("配置项 ONEHALL_MESSAGE_DEPARTMENT ", "設定 ONEHALL_MESSAGE_DEPARTMENT ", "The settings (ONEHALL_MESSAGE_DEPARTMENT)"),
+    "settings": (
+        "配置项 ONEHALL_MESSAGE_DEPARTMENT ",
+        "設定 ONEHALL_MESSAGE_DEPARTMENT ",
+        "The settings (ONEHALL_MESSAGE_DEPARTMENT)",
+    ),
 }
 MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
     "places-file": (
         "目录现由 ONEHALL_PLACES_FILE 指定的文件提供。请先用 onehall city import 导入该文件，再去掉此配置项并重启。",
         "目錄現由 ONEHALL_PLACES_FILE 指定的檔案提供。請先用 onehall city import 匯入該檔案，再移除此設定並重啟。",
-        "The directory comes from the file of ONEHALL_PLACES_FILE. Import that file with `onehall city import`, then "
-        "remove the setting and restart.",
+        "ONEHALL_PLACES_FILE is set. Import its file with `onehall city import`, then remove the setting and restart.",
     ),
     "required": ("请填写此项。", "請填寫此項。", "Fill this in."),
     "chinese-required": ("请填写简体中文。", "請填寫簡體中文。", "Enter the text in simplified Chinese, too."),
@@ -72,7 +75,11 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "“{value}” already names {other}. Choose another spelling.",
     ),
     "unknown-region": ("区划中没有“{value}”。", "區劃中沒有「{value}」。", "The directory has no region “{value}”."),
-    "unknown-department": ("部门中没有“{value}”。", "部門中沒有「{value}」。", "The directory has no department “{value}”."),
+    "unknown-department": (
+        "部门中没有“{value}”。",
+        "部門中沒有「{value}」。",
+        "The directory has no department “{value}”.",
+    ),
     "closed": (
         "“{value}”已停用。请另选一个，或先重新启用。",
         "「{value}」已停用。請另選一個，或先重新啟用。",
@@ -81,8 +88,7 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
     "phone": (
         "请只填一个电话号码，如 010-12345678 或 12345。分机和其他号码可写在办公时间的说明里。",
         "請只填一個電話號碼，如 010-12345678 或 12345。分機和其他號碼可寫在辦公時間的說明裏。",
-        "Enter one phone number, such as 010-12345678 or 12345. Put an extension or further numbers into the text "
-        "about the hours.",
+        "Enter one phone number, such as 010-12345678 or 12345. Put extensions and other numbers beside the hours.",
     ),
     "url": (
         "请填写以 https:// 开头的完整网址。",
@@ -105,6 +111,11 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "These opening hours are not possible. Give the days, and times that end after they begin.",
     ),
     "colour": ("请填写颜色值，如 #1a5fb4。", "請填寫顏色值，如 #1a5fb4。", "Enter a colour such as #1a5fb4."),
+    "contrast": (
+        "这个颜色太浅，文字看不清。",
+        "這個顏色太淺，文字看不清。",
+        "Text in this colour is too light to read.",
+    ),
     "icp-number": (
         "请照备案原样填写，如“京ICP备12345678号-1”。",
         "請照備案原樣填寫，如「京ICP备12345678号-1」。",

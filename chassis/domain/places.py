@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, Final, Self
 
+from chassis.domain.opening_hours import format_hours
+from chassis.util import clock
 from contracts import city
 
 
@@ -20,11 +22,20 @@ class Contact:
 
 
 UNKNOWN: Final = Contact()
+_SEPARATORS: Final = {"zh-Hans": "；", "zh-Hant": "；", "en": "; "}
 
 
 def contact_of(entry: Mapping[str, Any]) -> Contact:
-    """Return the contact of an entry whose texts have all languages."""
-    return Contact(entry.get("address"), entry.get("phone"), entry.get("hours"))
+    """Return the contact of an entry whose texts have all languages. Its `hours` are the opening hours in words, with
+    the closed days that are still to come, and then the free text."""
+    hours = entry.get("hours")
+    if "opening" in entry:
+        today, notes = clock.now().date(), hours or {}
+        hours = {}
+        for language, separator in _SEPARATORS.items():
+            parts = format_hours(entry["opening"], language, closed_from=today), notes.get(language)
+            hours[language] = separator.join(filter(None, parts))
+    return Contact(entry.get("address"), entry.get("phone"), hours)
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,8 +19,8 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.domain import places_file
-from chassis.domain.places import Places
 from chassis.domain.calendars import published
+from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
 from chassis.util import clock

@@ -18,8 +18,8 @@ from contracts.city import City
 from contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region.office_directory import Places
 from services.cases.city.live import LiveCity
+from services.cases.cross_region.office_directory import Places
 from services.cases.encryption import ciphers_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction

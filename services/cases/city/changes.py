@@ -45,6 +45,8 @@ def changed_fields(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[
 def _name_of(kind: Kind, entry: dict[str, Any], departments: Entries) -> Text:
     """An office without a name has that of its department, and a referral the shipped one."""
     code = entry["code"]
-    other = service_referrals.shipped().get(code) if kind == "referrals" else departments.get(entry.get("department", ""))
+    other = (
+        service_referrals.shipped().get(code) if kind == "referrals" else departments.get(entry.get("department", ""))
+    )
     name: Text = entry.get("name") or (other or {}).get("name") or {"zh-Hans": code}
     return name

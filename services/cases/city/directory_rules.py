@@ -138,9 +138,7 @@ class _Check:
         kind, code = difference["kind"], difference["code"]
         entry, old = self._after[kind][code], self._before[kind].get(code, {})
         references: list[tuple[str, Kind, str]] = [
-            (name, of, entry[name])
-            for name, of in _REFERENCES
-            if name in entry and entry[name] != old.get(name)
+            (name, of, entry[name]) for name, of in _REFERENCES if name in entry and entry[name] != old.get(name)
         ]
         new_departments = (each for each in entry.get("departments", ()) if each not in old.get("departments", ()))
         references += [("departments", "departments", each) for each in new_departments]
@@ -154,7 +152,9 @@ class _Check:
     def _reference_fault(self, kind: Kind, code: str, entry: dict[str, Any]) -> InvalidField | None:
         noun, known = kind.removesuffix("s"), self._after[kind].get(code)
         if known is not None:
-            return InvalidField("closed", value=_label(known)) if known.get("closed") and not entry.get("closed") else None
+            return (
+                InvalidField("closed", value=_label(known)) if known.get("closed") and not entry.get("closed") else None
+            )
         near = self._spellings[kind].nearest(code)
         if near is None:
             return InvalidField(f"unknown-{noun}", value=code)

@@ -7,9 +7,11 @@ import hashlib
 import json
 import threading
 from dataclasses import dataclass, replace
+from datetime import date
 
 from chassis.db.database import Database, Session
 from chassis.domain import service_referrals
+from chassis.util import clock
 from contracts.city import City
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.model import Catalogue
@@ -20,8 +22,10 @@ from services.cases.settings import CasesSettings
 
 @dataclass(frozen=True, slots=True)
 class Loaded:
-    """The newest version of the city at this revision of the catalogue."""
+    """The newest version of the city at this revision of the catalogue. Opening hours name the closed days from `day`
+    on."""
 
+    day: date
     catalogue_revision: int
     version: store.Version
     places: Places
@@ -47,7 +51,7 @@ class LiveCity:
     def refresh(self, database: Database, settings: CasesSettings) -> Loaded:
         """Load the city again if it has changed. Until that is done, other calls read the old one."""
         with self._loading:
-            before = self._loaded
+            before = self._loaded if self._loaded and self._loaded.day == clock.now().date() else None
             with database.transaction() as session:
                 # read the revision first: a save during this function is then loaded once more, not missed
                 revision = catalogue_store.get_revision(session)
@@ -79,7 +83,7 @@ def _add_demo(session: Session) -> store.Version:
 
 def _loaded(revision: int, version: store.Version, settings: CasesSettings) -> Loaded:
     shown = directory.for_readers(directory.entered(version, settings.places_file))
-    return Loaded(revision, version, Places.of(shown), service_referrals.of(shown["referrals"]))
+    return Loaded(clock.now().date(), revision, version, Places.of(shown), service_referrals.of(shown["referrals"]))
 
 
 def _city(version: store.Version, catalogue: Catalogue, settings: CasesSettings) -> City:

@@ -7,6 +7,7 @@ import unicodedata
 from collections.abc import Mapping
 from typing import Any, Final, cast
 
+from chassis.domain import site_colour
 from contracts import typed
 from contracts.city import Link, Site
 from contracts.errors import Fault, InvalidInput
@@ -35,8 +36,12 @@ def _registration(pattern: str, rule: str) -> Cleaner:
 
 
 def _colour(value: Any) -> str:
-    digits = fields.matching("#?([0-9A-Fa-f]{3}){1,2}", "colour")(value).removeprefix("#").lower()
-    return "#" + (digits if len(digits) == 6 else "".join(each * 2 for each in digits))
+    colour = site_colour.parse(fields.line(value, 60))
+    if colour is None:
+        raise InvalidField("colour")
+    if not site_colour.passes(colour):
+        raise InvalidField("contrast", nearest=site_colour.nearest_passing(colour))
+    return colour
 
 
 _DIGEST: Final = fields.matching("[0-9a-f]{64}", "invalid")
@@ -80,7 +85,9 @@ def cleaned(site: Mapping[str, Any]) -> Site:
     return cast("Site", stored | ({"links": links} if links else {}))
 
 
-def _cleaned(sent: Mapping[str, Any], cleaners: dict[str, Cleaner], pointer: str, faults: list[Fault]) -> dict[str, Any]:
+def _cleaned(
+    sent: Mapping[str, Any], cleaners: dict[str, Cleaner], pointer: str, faults: list[Fault]
+) -> dict[str, Any]:
     stored = {}
     for name, value in sent.items():
         try:

@@ -19,7 +19,9 @@ def errors_of_deletions(
             continue
         users = dict(_uses(editing, kind, after, in_use))
         users |= store.find_uses(editing.session, kind, [code for code in deleted if code not in users])
-        errors += [directory_rules.error(kind, code, "code", f"used-by-{users[code]}") for code in deleted if code in users]
+        errors += [
+            directory_rules.error(kind, code, "code", f"used-by-{users[code]}") for code in deleted if code in users
+        ]
     return errors
 
 

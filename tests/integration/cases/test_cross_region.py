@@ -14,15 +14,15 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.casework import assignable_officers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import office_directory
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.lists import export, worklist
 from services.cases.lists import queries as lists
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
-PLACES = office_directory.read()
+PLACES = read_places()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor(subject="fay", client="hall", channel="hall", roles=("clerk",), hall="chengdu-centre")
 LOCAL_CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",), hall="civic-centre")

@@ -25,11 +25,11 @@ from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.queries import list_postal_addresses
 from services.cases.attachments import commands as attachments
 from services.cases.casework import assignable_officers, deadline_timers
-from services.cases.cross_region import office_directory
 from services.cases.documents import outstanding_requests
 from services.cases.lists import queries as lists
 from services.cases.progress.queries import list_standing
 from services.cases.references.store import find_cases
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.legacy_exports import TABLES, LegacySystem, as_csv, when
@@ -120,7 +120,7 @@ def test_a_legacy_number_that_contains_a_case_number_pattern_is_found(run, syste
     number = f"GA{secrets.token_hex(4)}-20261224-{secrets.randbelow(10**10):010}"
     system.add(number)
     listed = run(system)[1]
-    with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
         found = lists.list_cases(tx, None, None, {"q": number})["items"]
     assert [each["number"] for each in found] == [listed[number]]
 
@@ -166,7 +166,7 @@ def test_past_deadline_stages_emit_no_events_and_later_ones_do(run, system, numb
     assert count(seeded, "outbox") == accounts
     ((due,),) = rows(cases_database, "SELECT due_at FROM schedule WHERE name = 'case-clock' AND key = :key", key=here)
     assert due > datetime.now(UTC)
-    with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=office_directory.read()) as tx:
+    with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=read_places()) as tx:
         deadline_timers.pass_time(tx, deadline_timers.Due(here, due, {}))
         event_types = rows_in(
             tx.session, "SELECT body::json ->> 'type' FROM outbox WHERE subject = :s ORDER BY sequence", here
@@ -190,7 +190,7 @@ def test_the_history_has_the_original_dates_and_the_legacy_number(run, system, n
     row = system.add(number, days=5)
     system.put(STEPS, {"project_no": number, "process_name": "现场核查", "event_end_time": when(system.now)})
     here = run(system)[1][number]
-    with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
         file = queries.get_case_file(tx, here)
     history = file["history"]
     assert [(entry["sequence"], entry["event"]) for entry in history] == [
@@ -212,7 +212,7 @@ def test_a_case_without_needed_answers_is_approved_after_a_correction(run, syste
         act(OFFICER, "approve")
     assert {"/form/current_address", "/form/lived_here_since"} < {error["pointer"] for error in refused.value.faults}
     act(OFFICER, "request_correction", missing=[{"field": "current_address"}])
-    with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
         case = queries.get_case(tx, here)
     applicant = Actor(case["applicant"], "web", acr=2)
     with pytest.raises(InvalidInput) as refused:
@@ -243,7 +243,7 @@ def test_imported_phone_and_postal_address_belong_to_the_case_and_to_no_account(
     listed = run(as_one_list(system))[1]
 
     def read(here):
-        with opened(cases_database, actor=SENDER, places=office_directory.read()) as tx:
+        with opened(cases_database, actor=SENDER, places=read_places()) as tx:
             printer = {"subject": OFFICER.subject, "department": OFFICER.department}
             return list_standing(tx, [here])[here]["phone"], list_postal_addresses(tx, [here], printer).get(here)
 
@@ -266,18 +266,18 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
     named, unnamed = listed[number], listed[f"{number}-2"]
 
     def read(here):
-        with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+        with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
             file = queries.get_case_file(tx, here)
         request = [each for each in file["history"] if each["event"] == "case.correction-requested"][-1]
         return file["call"]["reach"], [each["text"] for each in request["details"]["missing"] if "text" in each]
 
-    with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=office_directory.read()) as tx:
+    with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=read_places()) as tx:
         # a reminder that names nothing is no request
         contact_commands.record_delivery(tx, unnamed, is_reached=True)
         for here in (named, unnamed):
             assert deadline_timers.pass_time(tx, deadline_timers.Due(here, tx.now, {})).status == "correction_requested"
     assert (read(named), read(unnamed)) == (("unreached", ["租房合同"]), ("unnamed", []))
-    with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
         with pytest.raises(InvalidInput):
             contact_commands.name_missing(tx, unnamed, " \n ")
         contact_commands.name_missing(tx, unnamed, "居住证明\n\n照片")
@@ -292,7 +292,7 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
 
 
 def act_on(database, number, actor, action, *, form=None, **details):
-    with opened(database, actor=actor, places=office_directory.read()) as tx:
+    with opened(database, actor=actor, places=read_places()) as tx:
         commands.act_on_case(tx, number, action, note="because", form=form, details=details or None)
 
 
@@ -324,7 +324,7 @@ def test_duplicates_are_detected_among_imported_cases(run, system, number, cases
     first = system.add(f"{number}-1")
     system.add(f"{number}-2", applyer_page_code=first["applyer_page_code"])
     listed = run(system)[1]
-    with opened(cases_database, actor=OFFICER, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, places=read_places()) as tx:
         repeats = queries.get_case(tx, listed[f"{number}-1"])["repeats"]
     assert [each["number"] for each in repeats] == [listed[f"{number}-2"]]
 
@@ -356,7 +356,7 @@ def test_a_case_that_was_stored_without_its_zeros_is_recognised(run, system):
 
 def test_assignees_and_remarks_are_imported(run, system, number, cases_database, monkeypatch):
     monkeypatch.setitem(TABLES, ACCEPT, (*TABLES[ACCEPT], "承办人", "备注", "办件状态"))
-    with opened(cases_database, actor=OFFICER, now=system.now, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, now=system.now, places=read_places()) as tx:
         assignable_officers.save_own_name(tx, "李敏")
     system.add(f"{number}-1", 承办人="李　敏", 备注="行动不便", 办件状态="在办")
     system.add(f"{number}-2", 承办人="赵六", 备注="无", 办件状态="在办")
@@ -374,7 +374,7 @@ def test_a_repeated_run_adds_assignees_and_remarks_once(run, system, number, cas
     for each in (1, 2, 3):
         system.add(f"{number}-{each}", state="accepted", assignee="赵六", remark="")
     listed = list(run(as_one_list(system))[1].values())
-    with opened(cases_database, actor=OFFICER, now=system.now, places=office_directory.read()) as tx:
+    with opened(cases_database, actor=OFFICER, now=system.now, places=read_places()) as tx:
         assignable_officers.save_own_name(tx, "李敏")
     colleague = Actor("bob", "web", roles=("officer",), department=OFFICER.department, scopes=("cases",))
     act_on(cases_database, listed[1], colleague, "claim")

@@ -2,11 +2,13 @@
 
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.code_labels import get_names
-from services.cases.cross_region.office_directory import read
+from tests.support.cases.places import read_places
 
 
 def test_codes_have_names_and_unknown_ones_are_left_out() -> None:
-    names = get_names(shipped(), read(), ["nobody"], ["511602"], ["residence-permit", "nothing"], ["civic-centre", "x"])
+    names = get_names(
+        shipped(), read_places(), ["nobody"], ["511602"], ["residence-permit", "nothing"], ["civic-centre", "x"]
+    )
     assert names["departments"] == {}
     assert names["regions"]["511602"]["en"] == "Guang'an District, Sichuan"
     assert list(names["items"]) == ["residence-permit"]

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.domain.places import InvalidPlacesFile
+from chassis.domain.places_file import InvalidPlacesFile
 from contracts.actors import Actor
 from contracts.errors import NotFiledHere
 from services.cases import code_labels, commands
@@ -13,8 +13,9 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import contacts, domain, office_directory
 from services.cases.workflow.actions import act, allowed_actions
 from services.cases.workflow.case import Case
+from tests.support.cases.places import read_places
 
-DIRECTORY = office_directory.read()
+DIRECTORY = read_places()
 CATALOGUE = shipped()
 GUANGAN = "511602"
 
@@ -148,7 +149,7 @@ def test_invalid_directory_file_is_rejected(tmp_path, text):
     file = tmp_path / "places.yaml"
     file.write_text(text)
     with pytest.raises(InvalidPlacesFile):
-        office_directory.read(file)
+        read_places(file)
 
 
 @pytest.mark.parametrize(
@@ -184,7 +185,7 @@ def test_a_contact_that_cannot_be_shown_in_every_language_is_refused(wrong, tmp_
     file = tmp_path / "places.yaml"
     file.write_text(f'halls: {{}}\noffices:\n  - {{department: a, region: "511602", {wrong}}}\n', encoding="utf-8")
     with pytest.raises(InvalidPlacesFile):
-        office_directory.read(file)
+        read_places(file)
 
 
 def test_a_department_chooses_from_its_own_regions_and_their_halls():

@@ -17,11 +17,11 @@ from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, store
 from services.cases.casework import assignable_officers, deadline_timers, notes
-from services.cases.cross_region import office_directory
 from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.progress import queries as progress
 from services.cases.workflow import states
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work
 from tests.support.servers.processes import SLOW
@@ -117,9 +117,7 @@ def test_assigning_a_case_notifies_the_assignee_and_claiming_does_not(work, case
     work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
     work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
     assert given(cases_database, number) == ["erin"]
-    work.act(
-        number, OFFICER, "transfer", details={"to": "market-regulation"}, versions="*", places=office_directory.read()
-    )
+    work.act(number, OFFICER, "transfer", details={"to": "market-regulation"}, versions="*", places=read_places())
     assert given(cases_database, number) == ["erin", "market-regulation"]
 
 

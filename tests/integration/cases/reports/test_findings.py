@@ -21,17 +21,17 @@ from services.cases.application_payload import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.catalogue.model import ServiceItem
-from services.cases.cross_region import office_directory
 from services.cases.lists import export
 from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals
 from services.cases.results.photos import ask_for_photo
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.old_schemas import stored_before
 
-PLACES = office_directory.read()
+PLACES = read_places()
 ITEM = "residence-permit"
 """Its cases have to be accepted within a working day, and decided within seven calendar days."""
 MONDAY = datetime(2026, 3, 2, 2, tzinfo=UTC)

@@ -19,7 +19,6 @@ from services.cases import queries as case_queries
 from services.cases.application_payload import Application
 from services.cases.casework import assignable_officers, notes
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region import office_directory
 from services.cases.drafts import renewal
 from services.cases.encryption import ciphers_of
 from services.cases.lists import person_search
@@ -28,6 +27,7 @@ from services.cases.officials import commands as officials
 from services.cases.results import backfill, granted_fields, number_blind_index, numbering, queries, uniqueness
 from services.cases.results import commands as downloads
 from services.cases.results.rate_limits import ResultKeys
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
@@ -47,7 +47,7 @@ class Office:
 
     def do(self, actor, command, *arguments, at=NOW, **more):
         with self.database.transaction() as session:
-            tx = transaction(session, actor, at, self.catalogue, places=office_directory.read())
+            tx = transaction(session, actor, at, self.catalogue, places=read_places())
             return command(tx, *arguments, **more)
 
     def accepted(self, item=REFUND, **answers):

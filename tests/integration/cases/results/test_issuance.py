@@ -15,11 +15,11 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases import commands
 from services.cases import queries as case_queries
-from services.cases.cross_region import office_directory
 from services.cases.progress import rateable_encounters
 from services.cases.results import commands as result_commands
 from services.cases.results import domain, queries
 from services.cases.results.rate_limits import VERIFY_IP
+from tests.support.cases.places import read_places
 from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
 from tests.support.cases.transactions import transaction
 from tests.support.servers.processes import wait_until
@@ -297,7 +297,7 @@ def test_a_revoked_result_verifies_as_revoked_and_cannot_be_downloaded_or_delive
 
 def test_a_result_names_the_department_that_decided(office):
     number = office.submit()
-    office.act(number, "transfer", versions="*", details={"to": "market-regulation"}, places=office_directory.read())
+    office.act(number, "transfer", versions="*", details={"to": "market-regulation"}, places=read_places())
     office.act(number, "accept", CLERK)
     office.act(number, "approve", replace(OFFICER, subject="eve", department="market-regulation"))
     for found in (office.read(number), office.verify(office.read(number)["code"])):

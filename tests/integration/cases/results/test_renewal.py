@@ -12,13 +12,13 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermit
 from services.cases import commands
 from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import office_directory
 from services.cases.drafts import commands as draft_commands
 from services.cases.drafts import queries as drafts
 from services.cases.drafts import renewal
 from services.cases.drafts.start_page import get_start
 from services.cases.results import queries
 from services.cases.results.commands import revoke_result
+from tests.support.cases.places import read_places
 from tests.support.cases.transactions import opened
 
 CATALOGUE = shipped()
@@ -179,7 +179,7 @@ def test_an_invalid_certificate_number_is_not_found(holder, number):
 
 def test_a_result_on_paper_waits_at_the_hall_until_it_is_fetched(holder):
     def waiting():
-        return holder.ask(queries.list_certificates, None, None, at=NOW, places=office_directory.read())["to_fetch"]
+        return holder.ask(queries.list_certificates, None, None, at=NOW, places=read_places())["to_fetch"]
 
     number = holder.granted("birth-registration")
     [shown] = waiting()

@@ -6,17 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from chassis.domain.places import InvalidPlacesFile
+from chassis.domain.places_file import InvalidPlacesFile
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import office_directory
 from services.cases.cross_region.issuing_authority import issuer_of
+from tests.support.cases.places import read_places
 
 HERE, THERE = "511602", "511603"
 
 
 def test_the_police_issue_permits_on_which_another_department_works() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(office_directory.read(), item, HERE)
+    issuer = issuer_of(read_places(), item, HERE)
     assert (item.department, issuer.authority) == ("civil-affairs", "public-security")
     assert issuer.name == {
         "zh-Hans": "四川省广安市公安局广安区分局",
@@ -28,20 +28,20 @@ def test_the_police_issue_permits_on_which_another_department_works() -> None:
 
 def test_issuer_without_a_directory_entry_has_the_default_name() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(office_directory.read(), item, THERE)
+    issuer = issuer_of(read_places(), item, THERE)
     assert (issuer.name or {})["zh-Hans"] == "公安局"
     assert (issuer.official_code, issuer.seal) == (None, None)
 
 
 def test_another_department_decides_in_its_own_name() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(office_directory.read(), item, HERE, "market-regulation")
+    issuer = issuer_of(read_places(), item, HERE, "market-regulation")
     assert (issuer.name or {})["zh-Hans"] == "广安市广安区市场监督管理局"
-    assert issuer_of(office_directory.read(), item, THERE, "market-regulation").name is None
+    assert issuer_of(read_places(), item, THERE, "market-regulation").name is None
 
 
 def test_issuing_only_authority_is_no_transfer_target() -> None:
-    known = office_directory.read()
+    known = read_places()
     assert "public-security" not in {office.department for office in known.offices}
     assert known.regions_of("public-security") == []
 
@@ -51,4 +51,4 @@ def test_a_wrong_entry_is_refused(tmp_path: Path, wrong: str) -> None:
     file = tmp_path / "places.yaml"
     file.write_text(f'halls: {{}}\noffices: [{{department: police, region: "511602", {wrong}}}]\n', encoding="utf-8")
     with pytest.raises(InvalidPlacesFile):
-        office_directory.read(file)
+        read_places(file)

@@ -6,18 +6,18 @@ from pathlib import Path
 import pytest
 import yaml
 
-from chassis.domain import service_referrals
-from chassis.domain.places import InvalidPlacesFile
+from chassis.domain.places_file import InvalidPlacesFile
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.model import Catalogue, Filter
 from services.cases.catalogue.search import query_synonyms
+from tests.support.cases.places import read_referrals
 from tests.support.repository import ROOT
 
 TYPED = yaml.safe_load((ROOT / "tests/unit/cases/catalogue/everyday_queries.yaml").read_text(encoding="utf-8"))
 NOT_FOUND = set(TYPED.pop("not_found"))
 HONEST = TYPED.pop("honest")
 FOUND = [each for group in TYPED.values() for each in group if each["typed"] not in NOT_FOUND]
-CATALOGUE = Catalogue(yaml_loader.shipped().all(), referrals=service_referrals.read())
+CATALOGUE = Catalogue(yaml_loader.shipped().all(), referrals=read_referrals())
 
 
 def search(q, catalogue=CATALOGUE, cursor=None, limit=None):
@@ -107,7 +107,7 @@ def test_city_can_override_add_and_remove_referrals(tmp_path):
     name = "{zh-Hans: 游泳池, zh-Hant: 游泳池, en: Swimming pool}"
     own = a_file(tmp_path, f'  school: {{phone: "0826-1"}}\n  legal-aid: null\n  pool: {{name: {name}, words: [游泳]}}')
     own.write_text(own.read_text(encoding="utf-8").replace("0826-1", "0826-5550199"), encoding="utf-8")
-    known = {referral.code: referral for referral in service_referrals.read(own)}
+    known = {referral.code: referral for referral in read_referrals(own)}
     assert (known["school"].contact.phone, known["school"].name["en"][:6]) == ("0826-5550199", "School")
     assert "legal-aid" not in known
     assert search("哪里可以游泳", Catalogue((), referrals=tuple(known.values())))["elsewhere"][0]["code"] == "pool"
@@ -126,4 +126,4 @@ def test_city_can_override_add_and_remove_referrals(tmp_path):
 )
 def test_invalid_referral_is_rejected_with_the_reason(tmp_path, text, message):
     with pytest.raises(InvalidPlacesFile, match=message):
-        service_referrals.read(a_file(tmp_path, text))
+        read_referrals(a_file(tmp_path, text))

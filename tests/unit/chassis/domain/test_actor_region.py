@@ -2,29 +2,30 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
-from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from chassis.domain.actor_region import RegionalActorProvider
+from chassis.domain.actor_region import RegionalService
+from chassis.domain.places import Places
 from contracts.actors import WORK_SCOPE, Actor
+from contracts.errors import ServiceUnavailable
 from contracts.regions import is_competent, is_within
 from services.cases.service import CasesService
 from services.rating.service import RatingService
+from tests.support.cases.places import read_places
 
 GUANGAN = "511602"
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 
 
-def resolve_actor(
-    actor_data: dict[str, Any], places_file: Path | None = None, service: str = "any", **settings: Any
-) -> Actor:
-    chosen = SimpleNamespace(places_file=places_file, **{"is_production": False} | settings)
-    context = SimpleNamespace(data={"actor": actor_data}, config={"settings": chosen}, service_name=service)
-    return RegionalActorProvider().get_dependency(context)
+def resolve_actor(actor_data: dict[str, Any], places: Callable[[], Places] = read_places) -> Actor:
+    service = type("Regional", (RegionalService,), {"places": property(lambda _: places())})()
+    service.caller = Actor.from_dict(actor_data)
+    actor: Actor = service.actor
+    return actor
 
 
 @pytest.mark.parametrize(
@@ -46,24 +47,17 @@ def test_system_of_an_unknown_hall_loses_its_case_scopes() -> None:
     assert resolve_actor(replace(system, hall="civic-centre").to_dict()).is_case_system
 
 
-def test_hall_staff_have_no_roles_while_the_directory_is_unreadable(tmp_path: Path) -> None:
-    assert resolve_actor(OFFICER.to_dict() | {"hall": "civic-centre"}, tmp_path / "none.yaml").roles == ()
-    assert resolve_actor(OFFICER.to_dict(), tmp_path / "none.yaml").roles == ("officer",)
+def test_only_calls_of_hall_staff_fail_while_the_directory_is_unreadable() -> None:
+    def unavailable() -> Places:
+        raise ServiceUnavailable("database")
+
+    with pytest.raises(ServiceUnavailable):
+        resolve_actor(OFFICER.to_dict() | {"hall": "civic-centre"}, unavailable)
+    assert resolve_actor(OFFICER.to_dict(), unavailable).roles == ("officer",)
 
 
 def test_cases_and_rating_resolve_the_region_of_their_actors() -> None:
-    assert isinstance(CasesService.actor, RegionalActorProvider)
-    assert isinstance(RatingService.actor, RegionalActorProvider)
-
-
-def test_missing_directory_file_is_logged_once_in_production(caplog: pytest.LogCaptureFixture) -> None:
-    actor_data = OFFICER.to_dict() | {"hall": "civic-centre"}
-    for _ in range(2):
-        resolve_actor(actor_data, service="lacking", is_production=True)
-    resolve_actor(actor_data, service="local")
-    resolve_actor(OFFICER.to_dict(), service="without halls", is_production=True)
-    (message,) = [record.getMessage() for record in caplog.records if "ONEHALL_PLACES_FILE" in record.getMessage()]
-    assert "lacking" in message
+    assert CasesService.actor is RatingService.actor is RegionalService.actor
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,42 @@
+"""The context in which commands read and change the city's directory in the database of `cases`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from pydantic_settings import BaseSettings, SettingsConfigDict
+
+from chassis.config import settings
+from chassis.domain.place_settings import PlacesFile
+from cli.common.identity_context import operator_actor
+from cli.common.settings_and_databases import cases_database, identity_database
+from contracts.city import InUse
+from services.cases.catalogue import cache
+from services.cases.city.editing import Editing
+from services.identity.staff import queries as staff_queries
+
+
+class CitySettings(BaseSettings):
+    """The settings of `cases` on which the directory in force depends."""
+
+    model_config = SettingsConfigDict(env_prefix="ONEHALL_", env_ignore_empty=True, frozen=True, extra="ignore")
+
+    places_file: PlacesFile | None = None
+    message_department: str = ""
+
+
+@contextmanager
+def editing() -> Iterator[Editing]:
+    """Open a transaction for the functions of `services.cases.city`, in the name of whoever runs the command."""
+    database = cases_database()
+    chosen = settings.load(CitySettings)
+    with database.transaction() as session:
+        catalogue = cache.load(session)
+    with database.transaction() as session:
+        yield Editing(session, operator_actor().subject, catalogue, chosen.places_file, chosen.message_department)
+
+
+def in_use() -> InUse:
+    with identity_database().transaction() as session:
+        return staff_queries.in_use(session)
