@@ -21,6 +21,7 @@ _SHORT_NAMES: Final = {
     "human-resources": "Human Resources and Social Security",
 }
 """The English names that pages have always shown for these departments, unless a city declares them."""
+_DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
 
 
@@ -36,7 +37,8 @@ def of_demo() -> Directory:
     for entry in (*directory["offices"], *directory["halls"], *directory["referrals"]):
         if entry.pop("hours", None):
             entry["opening"] = deepcopy(_DEMO_HOURS)
-    return with_implied(directory, dict.fromkeys(_SHORT_NAMES))
+    departments = [{"code": code, "name": department_codes.name_of(code)} for code in _DEMO_DEPARTMENTS]
+    return with_implied(directory | {"departments": texts.without_derived(departments)}, {})
 
 
 def _shipped() -> Directory:

@@ -57,7 +57,3 @@ class CityEntrypoints(CasesBase):
         referrals, and may take long to build."""
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
-        self.announce_city(self.city)
-
-    def announce_city(self, city: City) -> None:
-        """Tell the other services of the city if its tag is new to them."""
