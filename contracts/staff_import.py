@@ -12,7 +12,7 @@ class StaffRow(TypedDict):
     """A person as the sheet has them. `row` is the number of their row, by which errors and differences name them.
 
     `department` and `hall` are codes, which the caller has checked against the directory. Without them the person has
-    none. Without `phone` or `email`, they keep the one that they have. Without `username`, they are recognised by their
+    none. Without `phone` or `email`, they keep theirs. Without `username`, they are recognised by their
     name together with `staff_number`, `phone`, `email` or department, and a new one gets a user name from the staff
     number or the pinyin of the name.
     """
@@ -26,6 +26,8 @@ class StaffRow(TypedDict):
     email: NotRequired[str]
     department: NotRequired[str]
     hall: NotRequired[str]
+    keeps: NotRequired[list[Literal["department", "hall"]]]
+    """The columns that the sheet does not have at all. An account keeps what it has there."""
 
 
 StaffField = Literal["name", "username", "staff_number", "phone", "email", "roles", "department", "hall"]
@@ -63,12 +65,16 @@ class StaffDifference(TypedDict):
     name: str
     change: Literal["added", "changed", "disabled"]
     fields: list[StaffField]
+    before: NotRequired[dict[StaffField, str]]
+    """What the account had in `fields`, and the department of a disabled one. Roles are separated by commas, and
+    phone numbers and email addresses are left out."""
     invitation: Literal["mail", "sms", "print"] | None
 
 
 class StaffNote(TypedDict):
     """What the import leaves as it is, although the row differs: an account that an operator has disabled
-    (`stays_disabled`), or a phone number or email address that its owner has confirmed (`keeps_confirmed`)."""
+    (`stays_disabled`), or the phone number or email address of an account in use, which only its owner changes
+    (`keeps_confirmed`)."""
 
     row: int
     field: StaffField

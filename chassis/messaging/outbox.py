@@ -25,9 +25,10 @@ _INSERT_ALL = Prepared(
     "add_all_to_outbox",
     """
     INSERT INTO outbox (event_id, subject, sequence, routing_key, body)
-    SELECT CAST(event_id AS uuid), subject, 1, routing_key, body
-    FROM unnest(CAST(:event_ids AS text[]), CAST(:subjects AS text[]), CAST(:routing_keys AS text[]),
-        CAST(:bodies AS text[])) AS added (event_id, subject, routing_key, body)
+    SELECT CAST(event_id AS uuid), subject, sequence, routing_key, body
+    FROM unnest(CAST(:event_ids AS text[]), CAST(:subjects AS text[]), CAST(:sequences AS bigint[]),
+        CAST(:routing_keys AS text[]), CAST(:bodies AS text[]))
+        AS added (event_id, subject, sequence, routing_key, body)
     """,
 )
 
@@ -65,12 +66,18 @@ def add(
 def add_alone(session: Session, events: Sequence[Event], actor: Actor) -> None:
     """Add several events to the outbox with one statement. Each must be the only event of its subject
     (`Event.is_alone`)."""
+    add_all(session, events, [1] * len(events), actor)
+
+
+def add_all(session: Session, events: Sequence[Event], sequences: Sequence[int], actor: Actor) -> None:
+    """Add events of different subjects to the outbox with one statement, each with its sequence, as in `add`."""
     if not events:
         return
-    envelopes = [_envelope(event, 1, actor) for event in events]
+    envelopes = [_envelope(event, sequence, actor) for event, sequence in zip(events, sequences, strict=True)]
     values = {
         "event_ids": [envelope.id for envelope in envelopes],
         "subjects": [envelope.subject for envelope in envelopes],
+        "sequences": list(sequences),
         "routing_keys": [event.routing_key for event in events],
         "bodies": [envelope.to_json() for envelope in envelopes],
     }

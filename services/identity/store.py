@@ -7,7 +7,7 @@ from dataclasses import asdict, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, exists, func, or_, select, update
+from sqlalchemy import bindparam, exists, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
@@ -15,6 +15,7 @@ from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import Client
+from services.identity.password_hashing import DUMMY_HASH
 
 _OWNERS_LOCK = 7_251_002
 """The number of an advisory lock in PostgreSQL. `lock_owners` takes this lock."""
@@ -29,6 +30,13 @@ _CLIENT = [tables.clients.c[field.name] for field in fields(Client)]
 IS_OPEN = (tables.accounts.c.closed_at.is_(None), tables.accounts.c.disabled_at.is_(None))
 """The SQL conditions that select open accounts, which are neither closed nor disabled. Only their owners can sign in,
 and only their sessions and tokens are valid."""
+
+IS_INVITED = (
+    f"(accounts.is_invited AND accounts.password_hash = '{DUMMY_HASH}'"
+    " AND NOT EXISTS (SELECT FROM upstream_links AS link WHERE link.subject = accounts.subject))"
+)
+"""The SQL condition that selects staff who have never been able to sign in. The column alone does not say so, because
+the previous release sets a password without clearing it."""
 
 _GET_ACCOUNT = Prepared.of("account", select(*_ACCOUNT).where(tables.accounts.c.subject == bindparam("of"), *IS_OPEN))
 _GET_CLIENT = Prepared.of("client", select(*_CLIENT).where(tables.clients.c.id == bindparam("of")))
@@ -45,6 +53,13 @@ def get_account(session: Session, subject: str) -> Account | None:
     """Return the account with this permanent id. Return None if it does not exist, or is closed or disabled."""
     row = _GET_ACCOUNT.execute(session, {"of": subject}).first()
     return account_of(row) if row else None
+
+
+def is_invited(session: Session, subject: str) -> bool:
+    account = tables.accounts.c
+    return (
+        session.execute(select(account.subject).where(account.subject == subject, text(IS_INVITED))).first() is not None
+    )
 
 
 def list_locales(session: Session, subjects: Sequence[str]) -> dict[str, str]:

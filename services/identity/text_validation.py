@@ -32,8 +32,8 @@ def is_text(text: str) -> bool:
 def is_same_name(one: str, other: str) -> bool:
     """Return whether two names have the same letters and digits. People write the rest in different ways, such as
     `Anna-Maria SCHMIDT` and `Anna Maria Schmidt`."""
-    return _letters(one) == _letters(other)
+    return letters_of(one) == letters_of(other)
 
 
-def _letters(name: str) -> str:
+def letters_of(name: str) -> str:
     return "".join(each for each in unicodedata.normalize("NFKC", name).casefold() if each.isalnum())

@@ -4,6 +4,7 @@ person's preferences are, and operators cannot change their templates."""
 from __future__ import annotations
 
 from contracts import security
+from contracts.staff_invitations import INVITATION_DAYS
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, templates_of
 
 _REFUSALS = {security.RECOVERY_BEGUN: "stop", security.RECOVERY_READY: "stop"} | dict.fromkeys(
@@ -64,6 +65,15 @@ def render_short_security(locale: str, change: str, code: str, base_url: str) ->
     subject = _security_text(locale, change, "none", code, base_url).subject
     link = f"{base_url}/{'recover/link' if is_link else 'not-me'}/{code}"
     return Text("", templates_of(locale).sms[RECOVERY if is_link else NOTICE].render(subject=subject, link=link))
+
+
+def render_invitation(locale: str, code: str, base_url: str, name: str, username: str, *, is_short: bool) -> Text:
+    """Return the mail or the text message with which a new member of staff chooses their password."""
+    texts, link = templates_of(locale).security.changes["invitation"], f"{base_url}/join/{code}"
+    variables = {"username": username, "code": code, "base_url": base_url, "link": link, "days": INVITATION_DAYS}
+    if is_short:
+        return Text("", texts["sms"].render(variables))
+    return as_mail(Text(texts["subject"].render(variables), texts["body"].render(variables)), locale, link, name)
 
 
 def _security_text(locale: str, change: str, more: str, code: str, base_url: str) -> Text:

@@ -18,7 +18,8 @@ class SecurityNotice:
     """A notice to the owner of an account that something about its security has changed. With `code`, the owner can
     answer "this was not me", or set a new password after a recovery.
 
-    `code` is None if `identity` no longer has the key that made it.
+    `code` is None if `identity` no longer has the key that made it. `invited_as` is the user name of new staff, if the
+    notice is their invitation.
     """
 
     address: str
@@ -26,6 +27,7 @@ class SecurityNotice:
     code: str | None
     locale: str
     name: str
+    invited_as: str = ""
 
 
 class NoticeClient:
@@ -60,7 +62,9 @@ class NoticeClient:
         if not address:
             return None
         locale, name = known_locale(fields.get("locale")), str(fields.get("name") or "")
-        return SecurityNotice(address, fields["change"], fields["code"], locale, name)
+        return SecurityNotice(
+            address, fields["change"], fields["code"], locale, name, str(fields.get("invited_as") or "")
+        )
 
     def confirm_sent(self, recipients: Collection[str]) -> None:
         """Do nothing. One-time codes are deleted once they are sent, but a notice stays valid and could be sent

@@ -13,7 +13,7 @@ from contracts import access, security
 from contracts.errors import NotFound
 from services.identity import store as identity_store
 from services.identity.account_recovery import store, waiting_period
-from services.identity.account_recovery.domain import COUNTER, OPERATOR, STAFF_LINK_LIFETIME
+from services.identity.account_recovery.domain import COUNTER, STAFF_LINK_LIFETIME
 from services.identity.account_recovery.store import Recovery
 from services.identity.audit_log.commands import record_access
 from services.identity.audit_log.domain import DataAccess
@@ -81,24 +81,14 @@ def _is_ward(tx: Transaction, subject: str) -> bool:
     return not has_password and has_guardian(tx.session, subject, tx.now)
 
 
-def begin_for_new(tx: Transaction, subject: str) -> str:
-    """Return the code with which a new member of staff sets their first password. No notice is sent, because nobody has
-    used the account yet."""
-    return _add_link(tx, subject, OPERATOR, loses_factors=False)
-
-
 def hand_over(tx: Transaction, subject: str, way: str, *, loses_factors: bool) -> str:
     waiting_period.lock(tx.session, subject)
     for known in store.list_of(tx.session, subject):
         if known.way == way:
             waiting_period.end(tx.session, known)
-    code = _add_link(tx, subject, way, loses_factors=loses_factors)
-    notices.notify_change(tx, subject, security.RECOVERY_READY)
-    return code
-
-
-def _add_link(tx: Transaction, subject: str, way: str, *, loses_factors: bool) -> str:
     until = tx.now + STAFF_LINK_LIFETIME
     recovery = Recovery(str(uuid.uuid4()), subject, way, loses_factors, tx.now, tx.now, until)
     store.add(tx.session, recovery)
-    return make_code(tx, notices.add_link(tx, subject, recovery.id, until))
+    code = make_code(tx, notices.add_link(tx, subject, recovery.id, until))
+    notices.notify_change(tx, subject, security.RECOVERY_READY)
+    return code

@@ -8,8 +8,11 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts import security
+from contracts.actors import SYSTEM
 from contracts.errors import NotFound
+from contracts.events import AccountRegistered
 from services.identity import password_hashing, password_rules
 from services.identity import store as identity_store
 from services.identity.account_recovery import store, waiting_period
@@ -52,9 +55,15 @@ class _Ready:
 
 def open_link(call: Call, code: str) -> dict[str, Any]:
     """Return what the person is asked about when they set the new password: `remains` (see the module
-    `leftover_access`). Raise `NotFound` if the code from a recovery link is unknown, expired or was used."""
+    `leftover_access`). If the link is the invitation of new staff, `invited` has their `name` and `username`.
+
+    Raise `NotFound` if the code from a recovery link is unknown, expired or was used.
+    """
     ready = _by_link(call, code)
     with call.transaction() as tx:
+        if identity_store.is_invited(tx.session, ready.subject):
+            account = _require_open(tx, ready)
+            return {"remains": [], "invited": {"name": account.name, "username": account.username}}
         return {"remains": _list_leftovers(tx, ready)}
 
 
@@ -159,7 +168,12 @@ def _set_password(tx: Transaction, ready: _Ready, password_hash: str) -> None:
     leftovers = _list_leftovers(tx, ready) if ready.ended else []
     end_leftovers(tx, subject, leftovers, ready.ended, by_card=ready.way in BY_STAFF)
     _settle(tx, ready)
-    notices.notify_change(tx, subject, security.PASSWORD_RECOVERED, language=ready.locale)
+    if identity_store.is_invited(session, subject):
+        outbox.add(
+            session, AccountRegistered(subject), sequence=identity_store.next_sequence(session, subject), actor=SYSTEM
+        )
+    else:
+        notices.notify_change(tx, subject, security.PASSWORD_RECOVERED, language=ready.locale)
     store.set_password(session, subject, password_hash)
     if ready.locale is not None:
         identity_store.set_language(session, subject, ready.locale)

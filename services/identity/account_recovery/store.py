@@ -136,7 +136,9 @@ def take(session: Session, recovery: str) -> Recovery | None:
 
 def set_password(session: Session, subject: str, password_hash: str) -> None:
     account = tables.accounts
-    session.execute(update(account).where(account.c.subject == subject).values(password_hash=password_hash))
+    session.execute(
+        update(account).where(account.c.subject == subject).values(password_hash=password_hash, is_invited=False)
+    )
 
 
 def get_recoverable(session: Session, subject: str | None) -> Account | None:

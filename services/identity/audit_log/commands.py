@@ -48,7 +48,11 @@ def record_accesses(
 def record_action(tx: Transaction, data_access: DataAccess) -> None:
     """Add an entry to the access log, even if it has the same entry already. This is for actions that all count, for
     example getting a token to act for the citizen."""
-    store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, data_access)])
+    record_actions(tx, [data_access])
+
+
+def record_actions(tx: Transaction, data_accesses: Sequence[DataAccess]) -> None:
+    store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, each) for each in data_accesses])
 
 
 def record_from_event(session: Session, envelope: Envelope) -> None:

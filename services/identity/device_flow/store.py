@@ -3,6 +3,7 @@ sign-in there. Callers pass all codes as hashes."""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import asdict, fields
 from datetime import datetime
 
@@ -101,6 +102,10 @@ def remove_approved(session: Session, subject: str, client_id: str | None = None
     """Delete the person's confirmed sign-ins that no device has used yet, for one client or for all."""
     of_client = true() if client_id is None else _TABLE.c.client_id == client_id
     session.execute(delete(_TABLE).where(_TABLE.c.subject == subject, of_client))
+
+
+def remove_approved_of_all(session: Session, subjects: Collection[str]) -> None:
+    session.execute(delete(_TABLE).where(_TABLE.c.subject.in_(subjects)))
 
 
 def remove_expired(session: Session, now: datetime) -> None:

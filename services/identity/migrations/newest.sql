@@ -108,6 +108,8 @@ CREATE TABLE accounts (
     joined_to text,
     large_text boolean,
     paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
+    is_invited boolean DEFAULT false NOT NULL,
+    staff_number text,
     CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3)))
 );
 
@@ -768,7 +770,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0050');
+INSERT INTO alembic_version VALUES ('0051');
 
 INSERT INTO history VALUES (0);
 

@@ -72,6 +72,10 @@ def remove_of_sessions(session: Session, sids: Collection[str]) -> None:
     session.execute(delete(endpoints).where(_ROW.sid.in_(sids)))
 
 
+def remove_browsers_of_all(session: Session, subjects: Collection[str]) -> None:
+    session.execute(delete(endpoints).where(_ROW.subject.in_(subjects), _ROW.sid != OF_NO_SESSION))
+
+
 def remove_others(session: Session, subject: str, except_for: str | None) -> None:
     """Remove the browsers in which the account gets notifications, except the one with the session `except_for`. Chats
     stay, because they belong to no session."""

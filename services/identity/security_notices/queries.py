@@ -16,7 +16,7 @@ MAX_NOTICES = 100
 
 def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str, Any]]:
     """Return what is needed to send these security notices, by id: `change`, `at`, `addresses` (by the kind of
-    message), `code` or None, `locale` and `name`.
+    message), `code` or None, `locale` and `name`. The invitation of new staff has their user name as `invited_as`.
 
     If a notice is missing from the result, it need not be sent any more. The call is idempotent and returns the same
     codes. Raise `NotPermitted`, `InvalidInput`.
@@ -39,6 +39,7 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
             "locale": row.locale,
             "name": row.name,
         }
+        | ({"invited_as": row.invited_as} if row.invited_as and row.recovery else {})
         for row in store.list_live(session, ids, tx.now)
     }
 

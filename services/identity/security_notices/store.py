@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import delete, func, insert, literal, or_, select, text, update
+from sqlalchemy import case, delete, func, insert, literal, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
@@ -16,6 +16,7 @@ from services.identity.identifiers.tables import identifiers
 from services.identity.otp.domain import CHANNEL_OF
 from services.identity.security_notices.tables import security_notice_addresses as addresses
 from services.identity.security_notices.tables import security_notices as notices
+from services.identity.store import IS_INVITED
 from services.identity.tables import accounts
 
 ADDED = [f"{factor}-added" for factor in security.FACTORS]
@@ -131,8 +132,9 @@ def list_live(session: Session, ids: Sequence[str], now: datetime) -> list[Any]:
     language of its own has the account's language."""
     notice = notices.c
     locale = func.coalesce(notice.locale, accounts.c.locale).label("locale")
+    invited_as = case((text(IS_INVITED), accounts.c.username)).label("invited_as")
     found = (
-        select(*(column for column in notice if column is not notice.locale), locale, accounts.c.name)
+        select(*(column for column in notice if column is not notice.locale), locale, accounts.c.name, invited_as)
         .join(accounts, accounts.c.subject == notice.subject)
         .where(notice.id.in_(ids), notice.used_at.is_(None), notice.expires_at > now, accounts.c.closed_at.is_(None))
     )

@@ -84,6 +84,21 @@ def end_sessions(tx: Transaction, subject: str, *, except_for: str | None = None
         device_store.remove_approved(tx.session, subject)
 
 
+def end_sessions_of_all(tx: Transaction, subjects: Collection[str], reason: Reason) -> None:
+    """Do what `end_sessions` does for a reason that ends all access, for many people with the same few statements."""
+    if subjects:
+        _end(tx, store.take_of_all(tx.session, subjects), reason)
+        endpoint_store.remove_browsers_of_all(tx.session, subjects)
+        store.end_access_of_all(tx.session, subjects, tx.now)
+        device_store.remove_approved_of_all(tx.session, subjects)
+
+
+def end_apps_of_all(tx: Transaction, subjects: Collection[str]) -> None:
+    """Do what `end_apps_with_staff_roles` does, for those of many people who use a third-party client."""
+    for subject in store.list_with_apps(tx.session, subjects) if subjects else ():
+        end_apps_with_staff_roles(tx, subject)
+
+
 def end_expired(tx: Transaction) -> int:
     """End sessions that have expired, a limited number at a time. Return how many were ended."""
     taken = store.take_expired(tx.session, tx.now, _EXPIRY_BATCH)

@@ -133,6 +133,17 @@ def take_all_of(session: Session, subject: str, except_for: str | None) -> list[
     return _take(session, _BROWSER.c.subject == subject, is_other)
 
 
+def take_of_all(session: Session, subjects: Collection[str]) -> list[str]:
+    return _take(session, _BROWSER.c.subject.in_(subjects))
+
+
+def end_access_of_all(session: Session, subjects: Collection[str], now: datetime) -> None:
+    """Remove the consents of these people, and revoke their tokens."""
+    session.execute(delete(tables.consents).where(tables.consents.c.subject.in_(subjects)))
+    _end_web_sessions(session, _WEB.c.subject.in_(subjects))
+    _revoke(session, _FAMILY.c.subject.in_(subjects), now)
+
+
 def take_expired(session: Session, now: datetime, limit: int) -> list[str]:
     """Delete sessions that have expired, at most `limit`, and return their ids (`sid`). Those that another process
     deletes at the same time are left out."""
@@ -218,6 +229,14 @@ def list_apps(session: Session, subject: str) -> list[Any]:
     issued = select(_FAMILY.c.client_id).where(_FAMILY.c.subject == subject, _FAMILY.c.revoked_at.is_(None))
     found = select(client.id, client.channel).where(~client.first_party, client.id.in_(agreed.union(issued)))
     return list(session.execute(found.order_by(client.id)))
+
+
+def list_with_apps(session: Session, subjects: Collection[str]) -> list[str]:
+    """Return those of the people for whom `list_apps` finds something."""
+    consent, apps = tables.consents.c, select(tables.clients.c.id).where(~tables.clients.c.first_party)
+    agreed = select(consent.subject).where(consent.subject.in_(subjects), consent.client_id.in_(apps))
+    is_issued = (_FAMILY.c.subject.in_(subjects), _FAMILY.c.client_id.in_(apps), _FAMILY.c.revoked_at.is_(None))
+    return list(session.execute(agreed.union(select(_FAMILY.c.subject).where(*is_issued))).scalars())
 
 
 def add_notices(session: Session, notices: list[dict[str, Any]]) -> None:

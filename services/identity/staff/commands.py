@@ -9,19 +9,20 @@ there. The access log is used, because its hash chain shows that nobody has remo
 from __future__ import annotations
 
 import uuid
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
 
 from chassis.messaging import outbox
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import StaffAppointed, StaffLeft
+from contracts.events import StaffAppointed, StaffEvent, StaffLeft
 from services.identity.account_creation import require_own_name
 from services.identity.account_recovery import store as recoveries
 from services.identity.account_recovery.assisted import hand_over
 from services.identity.account_recovery.domain import OPERATOR as BY_OPERATOR
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR, Post, staff_errors
-from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.commands import record_actions
 from services.identity.audit_log.domain import administrative_access
 from services.identity.auth_factors import store as factors
 from services.identity.auth_factors.domain import RECOVERY
@@ -36,10 +37,13 @@ from services.identity.transaction import Transaction
 def record_change(tx: Transaction, subject: str, detail: str) -> None:
     """Record in the access log who has changed what in an account. Auditors and the owner of the account can read
     it."""
-    data_access = administrative_access(
-        tx.actor, subject, access.STAFF, role=OPERATOR, purpose=access.ADMINISTRATION, detail=detail
-    )
-    record_action(tx, data_access)
+    record_changes(tx, {subject: detail})
+
+
+def record_changes(tx: Transaction, details: Mapping[str, str]) -> None:
+    """Do what `record_change` does for several accounts, with one statement."""
+    about = partial(administrative_access, what=access.STAFF, role=OPERATOR, purpose=access.ADMINISTRATION)
+    record_actions(tx, [about(tx.actor, subject, detail=detail) for subject, detail in details.items()])
 
 
 def grant(
@@ -206,15 +210,22 @@ def _publish_post(tx: Transaction, subject: str, post: Post, *, has_left: bool) 
     """Publish an event that notifies other services of a person's new post (roles, department and hall), because they
     assign work to staff. `has_left` means that the person's work must be given to others. For a disabled account, the
     post is empty."""
+    publish(tx, [post_event(subject, post, has_left=has_left)])
+
+
+def publish(tx: Transaction, events: Sequence[StaffEvent]) -> None:
+    outbox.add_alone(tx.session, events, tx.actor)
+
+
+def post_event(subject: str, post: Post, *, has_left: bool) -> StaffEvent:
     event_type = StaffLeft if has_left else StaffAppointed
-    staff_event = event_type(
+    return event_type(
         notice=str(uuid.uuid4()),
         account=subject,
         roles=" ".join(post.roles) or "-",
         department=post.department or "-",
         hall=post.hall or "-",
     )
-    outbox.add(tx.session, staff_event, sequence=1, actor=tx.actor)
 
 
 def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:

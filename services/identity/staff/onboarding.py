@@ -1,69 +1,91 @@
-"""Onboarding: creates accounts for new members of staff. Nobody knows the first password. The new member sets their own
-with a link that works once."""
+"""Onboarding: creates accounts for new members of staff. They have no password until their owner accepts the
+invitation."""
 
 from __future__ import annotations
 
+import uuid
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from contracts import typed
-from contracts.errors import Fault, InvalidInput
-from services.identity import account_creation
-from services.identity.account_recovery.assisted import begin_for_new
-from services.identity.accounts.domain import Account
+from contracts.errors import Fault, UsernameTaken
+from services.identity.account_creation import require_own_name
+from services.identity.accounts.domain import LOCALES, Account, normalize_username, require_valid_account
 from services.identity.accounts.roles import Post, in_order
-from services.identity.encryption import new_secret
-from services.identity.identifiers.domain import Particulars
-from services.identity.staff.commands import record_change
+from services.identity.identifiers.domain import Particulars, normalize_all
+from services.identity.identifiers.lookup import username_errors
+from services.identity.password_hashing import DUMMY_HASH
+from services.identity.staff import bulk_store, invitations
+from services.identity.staff.commands import record_changes
+from services.identity.staff.sheet_rows import MAX_NAME
 from services.identity.transaction import Call, Transaction
 
-MAX_NAME = 100
+_TEXTS = ("username", "name", "email", "phone", "department", "hall", "locale")
 
 
 @dataclass(frozen=True, slots=True)
 class NewMember:
-    username: str
-    name: str
-    email: str
-    post: Post
+    account: Account
+    particulars: Particulars
+    staff_number: str | None = None
 
 
 def require_new_member(form: dict[str, Any]) -> NewMember:
-    """Read the form for a new member of staff: `username`, `name`, `email`, `roles`, `department`, `hall`. Raise
-    `InvalidInput` if something is missing or too long.
-
-    Other mistakes are found when the account is created.
-    """
-    texts = {
-        name: typed.text(str(form.get(name) or "")) for name in ("username", "name", "email", "department", "hall")
-    }
+    """Read the form for a new member of staff: `username`, `name`, `roles`, and perhaps `email`, `phone`, `department`,
+    `hall` and the `locale` of the invitation. Raise `InvalidInput` with everything that is wrong."""
+    texts = {name: typed.text(str(form.get(name) or "")) for name in _TEXTS}
     roles = in_order(str(role) for role in form.get("roles") or ())
-    errors = [
-        Fault(pointer=f"/{name}", rule="required", value=None)
-        for name in ("username", "name", "email")
-        if not texts[name]
-    ]
+    particulars, errors = normalize_all(Particulars(phone=texts["phone"], email=texts["email"]))
+    errors += [Fault(pointer=f"/{name}", rule="required", value=None) for name in _TEXTS[:2] if not texts[name]]
     errors += [Fault(pointer="/roles", rule="minItems", value=1)] if not roles else []
     errors += [Fault(pointer="/name", rule="maxLength", value=MAX_NAME)] if len(texts["name"]) > MAX_NAME else []
-    if errors:
-        raise InvalidInput(errors)
-    post = Post(roles, texts["department"] or None, texts["hall"] or None)
-    return NewMember(texts["username"], texts["name"], texts["email"], post)
+    username = normalize_username(texts["username"]) or ""
+    account = Account(
+        *(str(uuid.uuid4()), username, texts["name"], texts["locale"] or LOCALES[0], roles),
+        department=texts["department"] or None,
+        hall=texts["hall"] or None,
+    )
+    require_valid_account(account, [*errors, *username_errors(username, particulars)])
+    return NewMember(account, particulars)
 
 
 def open_account(call: Call, new: NewMember) -> str:
-    """Open an account for a new member of staff. Return a code with which they can set a password within an hour. Raise
-    `UsernameTaken`, `InvalidInput`.
+    """Open an account for a new member of staff, and return the code of their invitation. Raise `UsernameTaken`,
+    `InvalidInput`."""
+    with call.transaction() as tx:
+        require_own_name(tx.session, new.account.department, None)
+        codes = open_accounts(tx, [new])
+    if not codes:
+        raise UsernameTaken(new.account.username)
+    return codes[new.account.subject]
 
-    Whoever has the code can use the account. So only the operator sees it, once, and hands it to the new member.
-    """
-    codes: list[str] = []
 
-    def confirm(tx: Transaction, subject: str) -> None:
-        record_change(tx, subject, f"added {new.post.words}")
-        codes.append(begin_for_new(tx, subject))
+def open_accounts(tx: Transaction, members: Sequence[NewMember]) -> dict[str, str]:
+    """Open accounts and invite their owners. Return the codes by subject, without those whose user name is taken."""
+    # the first event of such an account has the number 1: it is registered when the invitation is accepted
+    unused = {"password_hash": DUMMY_HASH, "is_invited": True, "sequence": 0, "registered_at": tx.now}
+    columns = ("subject", "username", "name", "locale", "roles", "department", "hall")
+    rows = [
+        {name: getattr(new.account, name) for name in columns} | unused | {"staff_number": new.staff_number}
+        for new in members
+    ]
+    subjects = bulk_store.add_accounts(tx.session, rows)
+    added = {new.account.subject: new for new in members if new.account.subject in subjects}
+    save_addresses(tx, {subject: new.particulars for subject, new in added.items()})
+    posts = {
+        subject: Post(new.account.roles, new.account.department, new.account.hall) for subject, new in added.items()
+    }
+    record_changes(tx, {subject: f"added {post.words}" for subject, post in posts.items()})
+    return invitations.invite(tx, added)
 
-    post = new.post
-    account = Account("", new.username, new.name, roles=post.roles, department=post.department, hall=post.hall)
-    account_creation.register_account(call, account, Particulars(email=new.email), new_secret(), confirm=confirm)
-    return codes[0]
+
+def save_addresses(tx: Transaction, particulars: Mapping[str, Particulars]) -> None:
+    """Save phone numbers and email addresses by subject, as not confirmed."""
+    rows = [
+        {"subject": subject, "kind": kind, "sealed": each.sealed, "blind_index": each.index, "key_id": each.key_id}
+        for subject, own in particulars.items()
+        for kind, value in own.items()
+        for each in [tx.keys.vault.encrypt(subject, kind, value)]
+    ]
+    bulk_store.save_addresses(tx.session, rows)

@@ -12,6 +12,7 @@ from contracts.actors import STAFF_ROLES
 from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.staff_import import SHEET_ROLES, ListedStaff
+from contracts.staff_invitations import InvitedCount
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
 from services.identity.audit_log.commands import record_access
@@ -41,13 +42,22 @@ def list_members(
 
 
 def list_page(
-    session: Session, role: str | None, department: str | None, after: str | None, limit: int
+    session: Session,
+    role: str | None,
+    department: str | None,
+    after: str | None,
+    limit: int,
+    search: str | None = None,
+    *,
+    invited: bool = False,
 ) -> dict[str, Any]:
     """Return one page of the list of staff accounts and disabled accounts. It begins after the user name `after`.
 
     If there are more accounts, `next` is the `after` for the next page.
     """
-    rows = store.list_members(session, after or "", limit + 1, role=role, department=department)
+    rows = store.list_members(
+        session, after or "", limit + 1, role=role, department=department, search=search, invited=invited
+    )
     following = rows[limit - 1].username if len(rows) > limit else None
     return {"items": [_plain(row) for row in rows[:limit]], "next": following}
 
@@ -65,6 +75,10 @@ def list_for_sheet(session: Session) -> list[ListedStaff]:
         for member in list_members(session, batch=MAX_LISTED)
         if member["disabled_at"] is None and set(member["roles"]) <= set(SHEET_ROLES)
     ]
+
+
+def count_invited(session: Session) -> list[InvitedCount]:
+    return [{"department": row.department, "count": row.number} for row in store.count_invited(session)]
 
 
 def in_use(session: Session) -> InUse:

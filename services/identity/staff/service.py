@@ -10,9 +10,10 @@ from chassis.runtime.rpc import rpc
 from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput
 from contracts.staff_import import ListedStaff, StaffImportResult, StaffRow
+from contracts.staff_invitations import InvitedCount, Slip
 from services.identity.accounts.roles import require_operator
 from services.identity.base import IdentityBase, rpc_in_transaction
-from services.identity.staff import bulk_import, commands, onboarding, queries
+from services.identity.staff import bulk_import, commands, invitations, onboarding, queries
 from services.identity.staff.operator_auth import require_fresh_operator, require_present_operator
 from services.identity.transaction import Transaction
 
@@ -22,11 +23,17 @@ PAGE_SIZE = 50
 class StaffEntrypoints(IdentityBase):
     @rpc
     def list_staff(
-        self, session: str, role: str | None = None, department: str | None = None, after: str | None = None
+        self,
+        session: str,
+        role: str | None = None,
+        department: str | None = None,
+        after: str | None = None,
+        search: str | None = None,
+        invited: bool = False,
     ) -> dict[str, Any]:
         with self._transaction() as tx:
             require_present_operator(tx, session)
-            return queries.list_page(tx.session, role, department, after, PAGE_SIZE)
+            return queries.list_page(tx.session, role, department, after, PAGE_SIZE, search, invited=invited)
 
     list_staff_of = rpc_in_transaction(queries.list_working)
 
@@ -83,6 +90,25 @@ class StaffEntrypoints(IdentityBase):
         with call.transaction() as tx:
             require_fresh_operator(tx, session, counted=True)
         return onboarding.open_account(call, member)
+
+    @rpc
+    def list_invited_staff(self, session: str) -> list[InvitedCount]:
+        with self._transaction() as tx:
+            require_present_operator(tx, session)
+            return queries.count_invited(tx.session)
+
+    @rpc
+    def invite_again(self, session: str, subject: str) -> str:
+        with self._change(session, subject) as (tx, _):
+            return invitations.invite_again(tx, subject)
+
+    @rpc
+    def print_invitations(
+        self, session: str, department: str | None = None, subject: str | None = None, offset: int = 0
+    ) -> list[Slip]:
+        with self._transaction() as tx:
+            require_fresh_operator(tx, session, counted=True)
+            return invitations.print_slips(tx, department, subject, offset)
 
     @rpc
     def grant_role(

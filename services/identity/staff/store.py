@@ -7,16 +7,20 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Row, func, or_, select, text, update
+from sqlalchemy import Boolean, Row, func, literal_column, or_, select, text, update
 
 from chassis.db.database import Session
 from services.identity import tables
-from services.identity.accounts.roles import OFFICER, OFFICER_ONLY_ROLES, Post
+from services.identity.accounts.roles import CLERK, OFFICER, OFFICER_ONLY_ROLES, Post
+from services.identity.store import IS_INVITED, IS_OPEN
 
 _ACCOUNT = tables.accounts.c
 _POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
 # written exactly as in the index, because otherwise PostgreSQL does not use the index
 _IS_LISTED = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
+_IS_AT_CASES = _ACCOUNT.roles.overlap([CLERK, OFFICER])
+_WAITS = (text(IS_INVITED), _ACCOUNT.roles != text("'{}'"), *IS_OPEN)
+_INVITED = literal_column(IS_INVITED, Boolean).label("is_invited")
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,19 +82,49 @@ def set_disabled(session: Session, subject: str, at: datetime | None) -> None:
 
 
 def list_members(
-    session: Session, after: str, limit: int, *, role: str | None = None, department: str | None = None
+    session: Session,
+    after: str,
+    limit: int,
+    *,
+    role: str | None = None,
+    department: str | None = None,
+    search: str | None = None,
+    invited: bool = False,
 ) -> list[Row[Any]]:
-    """Return staff accounts and disabled accounts, sorted by user name, beginning after `after`."""
-    # write the condition exactly as in the index, because otherwise PostgreSQL does not use the index
-    is_meant = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
-    found = select(
-        _ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.disabled_at, *_POST, _ACCOUNT.paused_roles
-    ).where(is_meant, _ACCOUNT.closed_at.is_(None), _ACCOUNT.username > after)
+    """Return staff accounts and disabled accounts, sorted by user name, beginning after `after`. `search` is a part of
+    the name or of the user name, or a staff number."""
+    shown = (_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.disabled_at, *_POST, _ACCOUNT.paused_roles)
+    found = select(*shown, _INVITED).where(_IS_LISTED, _ACCOUNT.closed_at.is_(None), _ACCOUNT.username > after)
     if role is not None:
         found = found.where(_ACCOUNT.roles.contains([role]))
     if department is not None:
         found = found.where(_ACCOUNT.department == department)
+    if search is not None:
+        named = (column.icontains(search, autoescape=True) for column in (_ACCOUNT.name, _ACCOUNT.username))
+        # a disabled citizen is only found by what is exactly theirs
+        found = found.where(_ACCOUNT.roles != text("'{}'"), or_(*named, _ACCOUNT.staff_number == search.casefold()))
+    if invited:
+        found = found.where(*_WAITS)
     return list(session.execute(found.order_by(_ACCOUNT.username).limit(limit)))
+
+
+def list_invited(
+    session: Session, department: str | None, subject: str | None, offset: int, limit: int
+) -> list[Row[Any]]:
+    """Return one invited person, or those of a department (`""`: of none) or of all, in the order of their slips. An
+    operator's or an auditor's slip is never in a pile with those of others."""
+    found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, *_POST).where(_IS_LISTED, *_WAITS)
+    found = found.where(_ACCOUNT.subject == subject if subject else _IS_AT_CASES)
+    if department is not None:
+        found = found.where(_ACCOUNT.department.is_not_distinct_from(department or None))
+    ordered = found.order_by(_ACCOUNT.department, _ACCOUNT.hall, _ACCOUNT.username)
+    return list(session.execute(ordered.offset(offset).limit(limit)))
+
+
+def count_invited(session: Session) -> list[Row[Any]]:
+    """Return each `department` with the `number` of those whom `list_invited` finds there."""
+    found = select(_ACCOUNT.department, func.count().label("number")).where(_IS_LISTED, _IS_AT_CASES, *_WAITS)
+    return list(session.execute(found.group_by(_ACCOUNT.department)))
 
 
 def list_in_use(session: Session) -> list[Row[Any]]:
@@ -102,9 +136,8 @@ def list_in_use(session: Session) -> list[Row[Any]]:
 def list_working(session: Session, role: str, department: str | None, limit: int) -> list[Row[Any]]:
     """Return everybody who works in this role. With `department`, only those who work there. Disabled and closed
     accounts, and paused roles, are left out."""
-    # write the first condition exactly as in the index, because otherwise PostgreSQL does not use the index
     found = select(_ACCOUNT.subject, _ACCOUNT.hall).where(
-        or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None)),
+        _IS_LISTED,
         _ACCOUNT.roles.contains([role]),
         ~_ACCOUNT.paused_roles.overlap([role, OFFICER] if role in OFFICER_ONLY_ROLES else [role]),
         _ACCOUNT.closed_at.is_(None),
@@ -124,7 +157,7 @@ def load_shown(session: Session, subject: str) -> Any:
     return session.execute(
         select(
             *(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.assurance, *_POST),
-            *(_ACCOUNT.registered_at, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles),
+            *(_ACCOUNT.registered_at, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles, _INVITED),
             open_sessions.label("sessions"),
             last.label("last_sign_in"),
         ).where(_ACCOUNT.subject == subject)

@@ -14,6 +14,7 @@ from typing import Protocol
 from contracts import security
 from services.notify.account_rendering import (
     render_code,
+    render_invitation,
     render_request,
     render_security_mail,
     render_short_code,
@@ -373,7 +374,11 @@ class Notices:
         notice = await self._notices[claim.delivery_type.channel].get(claim.recipient)
         if notice is None:
             raise NotWanted
-        if claim.delivery_type.channel != SMS:
+        is_short = claim.delivery_type.channel == SMS
+        if notice.invited_as and notice.code is not None:
+            about = (notice.locale, notice.code, self._base_url, notice.name, notice.invited_as)
+            text = render_invitation(*about, is_short=is_short)
+        elif not is_short:
             text = render_security_mail(notice.locale, notice.change, notice.code, self._base_url, notice.name)
         elif notice.code is not None:
             text = render_short_security(notice.locale, notice.change, notice.code, self._base_url)

@@ -16,7 +16,6 @@ from contracts.errors import (
     UsernameTaken,
 )
 from services.identity.account_recovery import password_reset
-from services.identity.account_recovery.domain import STAFF_LINK_LIFETIME
 from services.identity.auth_factors.domain import REAUTHENTICATION_WINDOW
 from services.identity.rate_limits.domain import STAFF_CHANGE
 from services.identity.staff import commands as staff
@@ -108,11 +107,12 @@ def open_account(driver, operator, username, **more):
     return onboarding.open_account(driver.as_call(operator), new)
 
 
-def test_somebody_new_sets_their_own_password_by_a_link_that_works_for_an_hour(driver, operator):
+def test_somebody_new_is_invited_for_two_weeks(driver, operator):
     username = f"new-{operator.subject[:8]}"
-    code = open_account(driver, operator, username)
-    password_reset.open_link(driver.as_call(), code)
-    driver.now += STAFF_LINK_LIFETIME
+    code = open_account(driver, operator, username, email="")
+    driver.now += timedelta(days=14)
+    assert password_reset.open_link(driver.as_call(), code)["invited"] == {"name": "Wang Wu", "username": username}
+    driver.now += timedelta(days=1)
     with pytest.raises(NotFound):
         password_reset.open_link(driver.as_call(), code)
     with driver.database.transaction() as session:
@@ -134,7 +134,7 @@ def test_a_taken_username_is_refused(driver, operator):
     [
         ({"username": " "}, "/username"),
         ({"name": ""}, "/name"),
-        ({"email": ""}, "/email"),
+        ({"phone": "123"}, "/phone"),
         ({"email": "no address"}, "/email"),
         ({"roles": []}, "/roles"),
         ({"roles": ["king"]}, "/roles"),
