@@ -23,7 +23,7 @@ from gateway.pages.account import (
     sessions,
     unsubscribe,
 )
-from gateway.pages.admin import audit_log, failed_deliveries, notification_templates, staff_accounts
+from gateway.pages.admin import audit_log, failed_deliveries, notification_templates, staff_accounts, staff_invitations
 from gateway.pages.app import home as app
 from gateway.pages.app import manifest_and_service_worker, offline
 from gateway.pages.auth import otp_sign_in, passkeys, password_reset, sign_in, signed_out, two_factor
@@ -158,6 +158,7 @@ for part in (
     _add(part.router)
 for page_router in (
     registration.router,
+    password_reset.invitations,
     certificates.router,
     progress_by_code.router,
     progress_by_code.codes,
@@ -234,6 +235,7 @@ for part in (
     search,
     monthly_findings,
     statistics,
+    staff_invitations,  # before `staff_accounts`, whose `{change}` would match its paths
     staff_accounts,
     audit_log,
     evidence_requests,

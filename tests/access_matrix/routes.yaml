@@ -341,6 +341,8 @@ routes:
   GET /operator/staff/{subject}: {names: member}
   POST /operator/staff/{subject}/grant: {names: member, sends: {roles: x}}
   POST /operator/staff/{subject}/revoke: {names: member, sends: {roles: x}}
+  GET /operator/staff/{subject}/invitation.pdf: {names: member}
+  POST /operator/staff/{subject}/invite: {names: member}
   GET /operator/staff/{subject}/{change}: {names: member}
   POST /operator/staff/{subject}/{change}: {names: member}
   GET /auditor/reports/{report}: {names: report}
@@ -433,6 +435,7 @@ secret:
   - GET /api/v1/verify/{code}
   - GET /verify/{code}
   - GET /recover/link/{code}
+  - GET /join/{code}
   - GET /not-me/{code}
   - GET /unsubscribe/{token}
   - POST /unsubscribe/{token}

@@ -7,6 +7,7 @@ URLs contain the subject of an account and not its user name, since URLs are log
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Annotated, Any, Concatenate
 from uuid import UUID
 
@@ -14,10 +15,13 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from contracts import typed
 from contracts.actors import STAFF_ROLES
 from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
+from gateway import city
 from gateway.pages.account.security import Owner
-from gateway.pages.feedback.message_form import departments_of
+from gateway.pages.admin.staff_invitations import invited_page
+from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
 from gateway.problems import describe_error
 from gateway.rpc.calls import P
 from gateway.rpc_methods import identity
@@ -28,6 +32,7 @@ router = APIRouter(prefix="/operator")
 
 STAFF = "/operator/staff"
 MAX_FIELD = 300
+NEW_FIELDS = ("username", "name", "email", "phone", "department", "hall")
 PLAIN = {
     "disable": identity.disable_account,
     "enable": identity.enable_account,
@@ -55,66 +60,69 @@ async def show_staff(
     role: Annotated[str, Query(max_length=20)] = "",
     department: Annotated[str, Query(max_length=64)] = "",
     cursor: Annotated[str | None, Query(max_length=200)] = None,
-) -> Response:
-    return await _list_page(page, role, department, cursor)
-
-
-async def _list_page(
-    page: Page, role: str = "", department: str = "", cursor: str | None = None, error: str = ""
+    invited: bool = False,
 ) -> Response:
     chosen = role if role in STAFF_ROLES else None
     at = department.replace("\x00", "").strip() or None
-    staff = await Owner(page, STAFF).call(identity.list_staff, chosen, at, cursor)
-    context: dict[str, Any] = {
-        "role": chosen,
-        "department": at,
-        "roles": STAFF_ROLES,
-        "departments": await _departments(page),
-    }
-    return page.render("admin/staff_accounts.html", 404 if error else 200, staff=staff, fault=error, **context)
+    # the previous release of `identity` does not have the last parameters
+    more: tuple[Any, ...] = (None, True) if invited else ()
+    staff = await Owner(page, STAFF).call(identity.list_staff, chosen, at, cursor, *more)
+    return _list_page(page, staff, role=chosen, department=at, invited=invited)
+
+
+def _list_page(page: Page, staff: dict[str, Any], status: int = 200, **chosen: Any) -> Response:
+    departments = {each["code"]: page.translate.pick(each["name"]) for each in city.current().directory["departments"]}
+    context = {"role": None, "department": None, "invited": False, "searched": "", "fault": ""} | chosen
+    return page.render(
+        "admin/staff_accounts.html", status, staff=staff, roles=STAFF_ROLES, departments=departments, **context
+    )
 
 
 @router.post("/staff/find")
 async def find_member(page: ThisPage) -> Response:
-    """Find a member of staff by their user name, and redirect to their page. The user name is posted, since the URL of
-    a page is logged."""
-    try:
-        username = text_in(await page.form(), "username")[:MAX_FIELD]
-        subject = await Owner(page, STAFF).call(identity.find_staff_member, username)
-    except NotFound:
-        return await _list_page(page, error=page.translate("operator.unknown"))
-    return RedirectResponse(f"{STAFF}/{subject}", 303)
+    """Redirect to the account with a user name, number or address, or else list the staff who have such a name. The
+    text is posted, since the URL of a page is logged."""
+    entered = _field(await page.form(), "username")
+    with suppress(NotFound):
+        return RedirectResponse(f"{STAFF}/{await Owner(page, STAFF).call(identity.find_staff_member, entered)}", 303)
+    staff = await Owner(page, STAFF).call(identity.list_staff, None, None, None, entered.replace("\x00", ""))
+    if not staff["items"]:
+        return _list_page(page, staff, 404, searched=entered, fault=page.translate("operator.unknown"))
+    return _list_page(page, staff, searched=entered)
 
 
 @router.get("/staff/new")
 async def show_new(page: ThisPage) -> Response:
     await Owner(page, f"{STAFF}/new").call(identity.get_operator)
-    return await _new_page(page, {}, {})
+    return _new_page(page, await choices(page), dict.fromkeys(NEW_FIELDS, "") | {"roles": []}, {})
 
 
 @router.post("/staff/new")
 async def add_member(page: ThisPage) -> Response:
-    posted = await page.form()
-    entered: dict[str, Any] = {
-        name: _field(posted, name) for name in ("username", "name", "email", "department", "hall")
-    }
-    entered["roles"] = _roles(posted)
+    posted, operator = await page.form(), Owner(page, f"{STAFF}/new")
+    entered: dict[str, Any] = {name: _field(posted, name) for name in NEW_FIELDS} | {"roles": _roles(posted)}
+    offered = await choices(page)
+    if wrong := unknown(offered, entered):
+        await operator.call(identity.get_operator)
+        return _new_page(page, offered, entered, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
     try:
-        code = await Owner(page, f"{STAFF}/new").call(identity.add_staff_member, entered)
+        code = await operator.call(identity.add_staff_member, entered | {"locale": page.translate.language})
     except InvalidInput as invalid:
-        return await _new_page(page, entered, _errors_by_field(page, invalid), 422)
+        return _new_page(page, offered, entered, _errors_by_field(page, invalid), 422)
     except UsernameTaken:
-        return await _new_page(page, entered, {"username": page.translate("problem.username-taken.detail")}, 409)
+        return _new_page(page, offered, entered, {"username": page.translate("problem.username-taken.detail")}, 409)
     except TooManyAttempts as error:
-        return await _new_page(page, entered, {"username": page.translate("second.wait", seconds=error.args[0])}, 429)
-    link = f"{page.request.app.state.settings.base_url}/recover/link/{code}"
-    return page.render("admin/staff_added.html", username=entered["username"], link=link)
+        wait = page.translate("second.wait", seconds=error.args[0])
+        return _new_page(page, offered, entered, {"username": wait}, 429)
+    subject = await operator.call(identity.find_staff_member, typed.text(entered["username"]))
+    return await invited_page(page, subject, code, "operator.added", entered)
 
 
-async def _new_page(page: Page, entered: dict[str, Any], errors: dict[str, str], status: int = 200) -> Response:
-    empty = {"username": "", "name": "", "email": "", "department": "", "hall": "", "roles": []}
-    choices: dict[str, Any] = {"all_roles": STAFF_ROLES, "departments": await _departments(page)}
-    return page.render("admin/staff_new.html", status, entered=empty | entered, faults=errors, **choices)
+def _new_page(
+    page: Page, offered: Choices, entered: dict[str, Any], errors: dict[str, str], status: int = 200
+) -> Response:
+    context: dict[str, Any] = {"entered": entered, "faults": errors, "all_roles": STAFF_ROLES, "choices": offered}
+    return page.render("admin/staff_new.html", status, **context)
 
 
 @router.get("/staff/{subject:uuid}")
@@ -125,8 +133,13 @@ async def show_member(page: ThisPage, subject: UUID) -> Response:
 @router.post("/staff/{subject:uuid}/grant")
 async def grant(page: ThisPage, subject: UUID) -> Response:
     posted = await page.form()
-    where = [_field(posted, name) or None for name in ("department", "hall")]
-    return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *where)
+    where = {name: _field(posted, name) or None for name in ("department", "hall")}
+    if any(where.values()) and unknown(await choices(page), where):
+        member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
+        if wrong := unknown(await choices(page, member), where):
+            errors = {f"grant-{name}": page.translate("operator.not-listed") for name in wrong}
+            return await _member_page(page, subject, errors, 422)
+    return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *where.values())
 
 
 @router.post("/staff/{subject:uuid}/revoke")
@@ -186,8 +199,8 @@ async def _member_page(page: Page, subject: UUID, errors: dict[str, str] | None 
     member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
     done = "done" in page.request.query_params and not errors
     context: dict[str, Any] = {"done": done, "faults": errors or {}, "all_roles": STAFF_ROLES}
-    departments = await _departments(page)
-    return page.render("admin/staff_member.html", status, member=member, departments=departments, **context)
+    context |= {"choices": await choices(page, member), "office_hint": office_hint(page, member)}
+    return page.render("admin/staff_member.html", status, member=member, **context)
 
 
 def _errors_by_field(page: Page, invalid: InvalidInput, form: str = "") -> dict[str, str]:
@@ -201,12 +214,6 @@ def _errors_by_field(page: Page, invalid: InvalidInput, form: str = "") -> dict[
             describe_error(_with_role_names(field_error, page), page.translate),
         )
     return errors
-
-
-async def _departments(page: Page) -> dict[str, str]:
-    """Return the names of all departments that offer an item, by their codes. In a form, they are suggestions, and
-    operators can also type another one."""
-    return dict(sorted(await departments_of(page)))
 
 
 def _roles(posted: FormData) -> list[str]:

@@ -8,6 +8,7 @@ there is an account until they have entered a code that was sent to it.
 from __future__ import annotations
 
 from collections.abc import Collection
+from contextlib import suppress
 from typing import Any
 from urllib.parse import quote, unquote
 
@@ -15,17 +16,19 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts
+from contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts
 from contracts.typed import without_blanks_around
 from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
-from gateway.pages.auth.sign_in import sign_in_url
+from gateway.pages.auth.sign_in import sign_in_url, sign_in_with_password
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 
 router = APIRouter(prefix="/recover")
+invitations = APIRouter(prefix="/join")
+"""The invitation of new staff is a recovery link. These are its short URLs, and its own words."""
 
 RECOVERY, RECOVERY_SECONDS = "onehall_recovery", 1_800
 ONWARD = "onehall_recovery_onward"
@@ -168,6 +171,10 @@ def _password_page(
     if ended is None:
         ended = [each["id"] for each in remains if each.get("is_doubtful")]
     values = {"action": action, "code": code, "faults": errors or {}, "remains": remains, "ended": ended}
+    if known and "invited" in known:
+        return _render(
+            page, "auth/invitation_password.html", 422 if errors else 200, invited=known["invited"], **values
+        )
     return _render(page, "auth/password_reset_password.html", 422 if errors else 200, **values)
 
 
@@ -177,15 +184,22 @@ async def set_password(page: ThisPage) -> Response:
 
 
 @router.get("/link")
+@invitations.get("")
 async def show_link(page: ThisPage) -> Response:
     return _link_page(page)
 
 
 def _link_page(page: Page, status: int = 200, error: str = "") -> Response:
-    return _render(page, "auth/password_reset_link.html", status, fault=error)
+    template = "auth/invitation_code.html" if _is_joining(page) else "auth/password_reset_link.html"
+    return _render(page, template, status, fault=error)
+
+
+def _is_joining(page: Page) -> bool:
+    return page.request.url.path.startswith(invitations.prefix)
 
 
 @router.post("/link")
+@invitations.post("")
 async def submit_code(page: ThisPage) -> Response:
     """Accept the code that somebody has typed in order to recover their account. They have it from a text message or
     from a clerk."""
@@ -193,6 +207,7 @@ async def submit_code(page: ThisPage) -> Response:
 
 
 @router.get("/link/{code}")
+@invitations.get("/{code}")
 async def open_link(page: ThisPage, code: str) -> Response:
     return await _open_link(page, code[:MAX_CODE])
 
@@ -201,7 +216,7 @@ async def _open_link(page: Page, code: str) -> Response:
     try:
         known = await page.rpc.call(identity.get_recovery_link, code)
     except NotFound:
-        return _link_page(page, 404, page.translate("recover.no-link"))
+        return _link_page(page, 404, page.translate("join.no-link" if _is_joining(page) else "recover.no-link"))
     except TooManyAttempts as error:
         return _link_page(page, 429, _error_text(page, error))
     # from here on, the code is a posted field of the form, and no longer in a URL
@@ -236,7 +251,11 @@ async def _set_password(page: Page, action: str, proof: str, *, is_link: bool = 
         }
         known = await _known_again(page, proof, is_link=is_link)
         return _password_page(page, action, known, proof if is_link else "", errors, ended)
-    response = RedirectResponse("/recover/done", 303)
+    response: Response = RedirectResponse("/recover/done", 303)
+    if username := text_in(posted, "username")[:MAX_NAME]:
+        # only the form of an invitation has one. If this fails, the password is set all the same
+        with suppress(SignInRefused, TooManyAttempts):
+            response = await sign_in_with_password(page, username, new, None, device)
     page.cookies.delete(response, RECOVERY)
     page.cookies.set(response, DEVICE, device, DEVICE_SECONDS)
     return response

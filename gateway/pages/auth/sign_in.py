@@ -85,17 +85,24 @@ async def show_login(
 async def sign_in(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     posted = await page.form()
     username, password = str(posted.get("username", "")), str(posted.get("password", ""))
-    target = local_path(next)
-    response = RedirectResponse(url_after_sign_in(next), 303)
-    # identity binds the sign-in to this URL of the client's request, and ends the browser's previous session
-    request, previous = response.headers["location"], page.cookies.read(page.request, SESSION)
     try:
         _require_possible(username, password)
-        device = page.cookies.read(page.request, DEVICE)
-        args = (username.strip(), password, CLIENT, request, previous, page.browser, device)
-        session = await page.rpc.call(identity.sign_in, *args)
+        return await sign_in_with_password(
+            page, username.strip(), password, next, page.cookies.read(page.request, DEVICE)
+        )
     except SignInRefused:
         return await show_sign_in(page, next, username[:MAX_NAME], error=page.translate("sign-in.refused"))
+
+
+async def sign_in_with_password(
+    page: Page, username: str, password: str, next_url: str | None, device: str | None
+) -> Response:
+    """Redirect to the second factor, or set the session's cookies and redirect to `next_url`. Raise `SignInRefused`."""
+    target = local_path(next_url)
+    response = RedirectResponse(url_after_sign_in(next_url), 303)
+    # identity binds the sign-in to this URL of the client's request, and ends the browser's previous session
+    request, previous = response.headers["location"], page.cookies.read(page.request, SESSION)
+    session = await page.rpc.call(identity.sign_in, username, password, CLIENT, request, previous, page.browser, device)
     if "pending" in session:
         response = RedirectResponse(f"/login/second?next={quote(target, safe='')}", 303)
         page.cookies.set(response, for_target(PENDING, target), session["pending"], session["max_age"])

@@ -205,7 +205,7 @@ def test_repeating_finishes_an_import_with_as_many_statements_for_any_number_of_
     monkeypatch.setattr(bulk_import, "BATCH", 25)
     with counting(driver.database) as many:
         assert office.call(*rows)["remaining"] == 35
-    assert len(many.statements) == len(few.statements)
+    assert len(many) == len(few)
     race(lambda: office.call(*rows), lambda: office.call(*rows))
     assert office.call(*rows)["unchanged"] == 60
     assert office.read("SELECT count(*) FROM accounts WHERE username LIKE 'zhangwei%'") == [(60,)]

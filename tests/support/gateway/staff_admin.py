@@ -88,11 +88,19 @@ ANSWERED = STATE | {
     "reason": "I know nobody there",
     "answer": "It was an error",
 }
+SLIP = {name: MEMBER[name] for name in ("name", "username", "department", "hall")} | {
+    "code": "abcd-efgh-jkmn",
+    "last_day": "2026-11-14T17:00:00+00:00",
+}
 OPERATOR = {
     "identity.list_staff": {"items": [MEMBER], "next": "wang"},
     "identity.get_staff_member": MEMBER,
     "identity.get_operator": None,
     "identity.add_staff_member": "the-code",
+    "identity.invite_again": "new-code",
+    "identity.list_invited_staff": [{"department": None, "count": 2}, {"department": "civil-affairs", "count": 501}],
+    "identity.print_invitations": [SLIP],
+    "identity.get_in_use": {"departments": ["archives"], "halls": ["annex"]},
     "identity.find_staff_member": ID,
     "identity.grant_role": None,
     "identity.revoke_role": None,

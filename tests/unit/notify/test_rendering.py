@@ -11,7 +11,7 @@ import pytest
 from contracts import security
 from contracts.events import EVENTS
 from gateway.i18n import CATALOGUES
-from services.notify.account_rendering import render_code, render_security, render_security_mail
+from services.notify.account_rendering import render_code, render_invitation, render_security, render_security_mail
 from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.domain import Form
 from services.notify.escalation_rendering import render_work
@@ -237,6 +237,15 @@ def test_security_notice_is_translated_and_has_its_not_me_or_recovery_link(chang
     path = "recover/link" if change == security.RECOVERY_LINK else "not-me"
     assert all((f"\n{BASE_URL}/{path}/{code}\n" in mail.body) == (code is not None) for mail in mails)
     assert not [text for text in inbox if "http" in text.body], "readers of the inbox are already signed in"
+
+
+@pytest.mark.parametrize("is_short", [False, True])
+def test_an_invitation_is_translated_and_has_its_link(is_short: bool) -> None:
+    texts = [
+        render_invitation(each, "abcd-efgh-jkmn", BASE_URL, "Wang", "wang2", is_short=is_short) for each in LOCALES
+    ]
+    assert len({text.body for text in texts}) == len(LOCALES)
+    assert all(f"{BASE_URL}/join/abcd-efgh-jkmn" in text.body and (is_short or "wang2" in text.body) for text in texts)
 
 
 def test_every_change_has_words_of_its_own() -> None:

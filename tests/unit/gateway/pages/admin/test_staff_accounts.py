@@ -3,13 +3,28 @@ send on, and refuse."""
 
 from __future__ import annotations
 
-import pytest
+import re
+from html import unescape
+from io import BytesIO
 
-from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInTooOld, TooManyAttempts, UsernameTaken
+import pytest
+from pypdf import PdfReader
+
+from contracts.errors import (
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    SignInRefused,
+    SignInTooOld,
+    TooManyAttempts,
+    UsernameTaken,
+)
+from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.pages.account.access_log import describe_change
+from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client
-from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POSTED, at
+from tests.support.gateway.staff_admin import AT, CHAIN, ID, MEMBER, OVERVIEW, PAGE, POSTED, at
 
 
 @pytest.mark.parametrize("language", ["en", "zh-Hans", "zh-Hant"])
@@ -19,6 +34,8 @@ from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POS
         ("operator", "/operator/staff"),
         ("operator", "/operator/staff/new"),
         ("operator", f"/operator/staff/{ID}"),
+        ("operator", "/operator/staff/invitations"),
+        (None, "/join"),
         ("auditor", "/auditor/"),
         ("auditor", "/auditor/staff"),
         ("auditor", "/auditor/accounts"),
@@ -37,18 +54,83 @@ def test_every_page_renders_in_every_language_and_escapes_html(role, address, la
     assert "<script>I know" not in response.text
 
 
-@pytest.mark.parametrize("address", ["/operator/staff", "/operator/staff/new", f"/operator/staff/{ID}"])
-def test_operators_choose_among_all_departments_though_the_catalogue_has_many_pages(address):
+def options(gateway, address):
+    return dict(re.findall(r'<option value="([^"]+)"[^>]*>([^<]*)', gateway.get(address, headers=PAGE).text))
+
+
+def test_departments_and_halls_are_chosen_from_the_open_entries_or_kept():
+    closed = {"code": "civil-affairs", "name": named("民政局"), "closed": True}
+    set_city(departments=[closed, {"code": "x-1", "name": named("档案馆")}], halls=[])
     rpc, gateway = at("operator")
-    offered = [
-        {"code": "civil-affairs", "name": None, "count": 900},
-        {"code": "x-1", "name": {"zh-Hans": "档案馆", "zh-Hant": "檔案館"}, "count": 1},
-    ]
-    rpc.answers["cases.list_items"] = {"items": [], "next": "more", "facets": {"department": offered}}
-    shown = gateway.get(address, headers=PAGE).text
-    assert 'value="civil-affairs"' in shown
-    assert 'value="x-1"' in shown
-    assert "档案馆" in shown
+    assert options(gateway, "/operator/staff/new") == {"x-1": "档案馆"}
+    assert set(options(gateway, f"/operator/staff/{ID}")) == {"x-1", "civil-affairs", "civic-centre"}
+    assert "There is no hall yet" in gateway.get("/operator/staff/new", headers=PAGE).text
+    for address, department in (("new", "civil-affairs"), (f"{ID}/grant", "housng")):
+        form = {"username": "wang", "name": "王五", "roles": ["officer"], "department": department}
+        refused = gateway.post(f"/operator/staff/{address}", data=form, headers=POSTED)
+        assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
+    assert rpc.of("identity.add_staff_member") == rpc.of("identity.grant_role") == []
+    own = {"roles": ["editor"], "department": "civil-affairs"}
+    assert gateway.post(f"/operator/staff/{ID}/grant", data=own, headers=POSTED).status_code == 303
+
+
+def test_a_platform_without_a_directory_offers_what_it_has_in_use():
+    city.use(make_city(departments=[], halls=[]) | {"is_declared": False})
+    assert set(options(at("operator")[1], "/operator/staff/new")) == {"archives", "annex"}
+
+
+def test_an_officer_in_a_region_without_an_office_gets_a_hint():
+    _, gateway = at("operator")
+    assert "has no office" not in gateway.get(f"/operator/staff/{ID}", headers=PAGE).text
+    set_city(offices=[])
+    assert "Civil Affairs has no office in the region" in gateway.get(f"/operator/staff/{ID}", headers=PAGE).text
+
+
+def test_only_somebody_who_has_not_accepted_can_be_invited_again():
+    rpc, gateway = at("operator")
+    assert "/invite" not in gateway.get(f"/operator/staff/{ID}", headers=PAGE).text
+    rpc.answers["identity.get_staff_member"] = MEMBER | {"is_invited": True}
+    assert f"{ID}/invite" in gateway.get(f"/operator/staff/{ID}", headers=PAGE).text
+    assert f"{BASE}/join/new-code" in gateway.post(f"/operator/staff/{ID}/invite", headers=POSTED).text
+    assert rpc.of("identity.invite_again") == [("s-1", ID)]
+
+
+@pytest.mark.slow
+def test_slips_are_printed_by_department_and_never_for_another_site():
+    rpc, gateway = at("operator")
+    links = re.findall(
+        r'href="([^"]*invitations.pdf[^"]*)"', gateway.get("/operator/staff/invitations", headers=PAGE).text
+    )
+    assert gateway.get(unescape(links[0]), headers=PAGE | {"Sec-Fetch-Site": "cross-site"}).status_code == 303
+    files = [gateway.get(unescape(link), headers=PAGE) for link in links]
+    asked = [("civil-affairs", None, 0), ("civil-affairs", None, 500), ("", None, 0)]
+    assert rpc.of("identity.print_invitations") == [("s-1", *each) for each in asked]
+    assert "no-store" in files[0].headers["cache-control"]
+    printed = PdfReader(BytesIO(files[0].content)).pages[0].extract_text().replace("\u200b", "")
+    for part in ("<b>王五</b>", "wang", "Civil Affairs", f"{BASE}/join", "abcd-efgh-jkmn", "15 November 2026"):
+        assert part in printed
+
+
+@pytest.mark.parametrize(
+    ("signed_in", "location"),
+    [
+        ({"session": "s-2", "max_age": 60}, "/login/start"),
+        ({"pending": "p-1", "max_age": 60}, "/login/second?next=%2F"),
+        (SignInRefused(), "/recover/done"),
+    ],
+)
+@pytest.mark.parametrize("address", ["/join", "/recover/link"])
+def test_accepting_an_invitation_signs_in(address, signed_in, location):
+    invited = {"remains": [], "invited": {"name": "<b>王五</b>", "username": "wang"}}
+    answers = {"get_recovery_link": invited, "finish_recovery_by_link": "device", "sign_in": signed_in}
+    rpc = FakeRpc({f"identity.{name}": answer for name, answer in answers.items()})
+    gateway = make_gateway_client(rpc)
+    shown = gateway.post(address, data={"code": "the-code"}, headers=POSTED).text
+    assert ('value="wang"' in shown, "<b>王五" in shown) == (True, False)
+    form = {"code": "the-code", "username": "wang", "password": "new one", "again": "new one"}
+    assert gateway.post("/recover/link/password", data=form, headers=POSTED).headers["location"] == location
+    (call,) = rpc.of("identity.sign_in")
+    assert (*call[:2], call[-1]) == ("wang", "new one", "device")
 
 
 @pytest.mark.parametrize(
@@ -102,11 +184,11 @@ def test_validation_error_uses_translated_role_names():
 
 def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     rpc, gateway = at("operator")
-    form = {"username": "wang", "name": "王五", "email": "w@example.org", "roles": ["clerk"], "hall": "h"}
+    form = {"username": "wang", "name": "王五", "email": "w@example.org", "roles": ["clerk"], "hall": "civic-centre"}
     response = gateway.post("/operator/staff/new", data=form, headers=POSTED)
     assert response.status_code == 200
-    assert f"{BASE}/recover/link/the-code" in response.text
-    assert rpc.of("identity.add_staff_member") == [("s-1", form | {"department": ""})]
+    assert f"{BASE}/join/the-code" in response.text
+    assert rpc.of("identity.add_staff_member") == [("s-1", form | {"department": "", "phone": "", "locale": "en"})]
 
 
 @pytest.mark.parametrize(
@@ -128,7 +210,10 @@ def test_account_search_keeps_the_username_out_of_the_url():
     _, gateway = at("operator")
     response = gateway.post("/operator/staff/find", data={"username": "wang"}, headers=POSTED)
     assert response.headers["location"] == f"/operator/staff/{ID}"
-    _, gateway = at("operator", find_staff_member=NotFound("account"))
+    rpc, gateway = at("operator", find_staff_member=NotFound("account"))
+    assert f"/operator/staff/{ID}" in gateway.post("/operator/staff/find", data={"username": "王"}, headers=POSTED).text
+    assert rpc.of("identity.list_staff") == [("s-1", None, None, None, "王")]
+    rpc.answers["identity.list_staff"] = {"items": [], "next": None}
     assert gateway.post("/operator/staff/find", data={"username": "nobody"}, headers=POSTED).status_code == 404
 
 
