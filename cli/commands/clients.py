@@ -11,6 +11,7 @@ from typing import Any
 
 import click
 
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.actors import CHANNELS
@@ -111,6 +112,7 @@ def add(
     secret = secret or encryption.new_secret() if methods[0] in SECRET_AUTH_METHODS else None
     fields["jwks"] = _read_keys(keys_file) if keys_file else None
     new = _client(client_id, secret, methods, ends_at=_end_of(until) if until else None, **fields)
+    warn_of_unlisted([new.department], [new.hall])
     with identity_database().transaction() as session:
         commands.add_client(session, new)
         note_change(session, "client", client_id, "added")
@@ -182,6 +184,7 @@ def _end_of(day: datetime) -> datetime:
 @click.option("--hall", help="The hall whose region the department's program serves.")
 def grant(client_id: str, scope: str, hall: str | None) -> None:
     """Give the client ID more scopes, and print all that it has then."""
+    warn_of_unlisted(halls=[hall])
     with identity_database().transaction() as session:
         granted = commands.grant_to_client(session, client_id, scope.split(), hall)
         note_change(session, "client", client_id, f"granted {scope}{f' at {hall}' if hall else ''}")

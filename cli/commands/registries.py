@@ -12,6 +12,7 @@ from typing import Any
 import click
 
 from chassis.config import settings
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
@@ -37,6 +38,7 @@ def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...])
 
     Set its secret in ONEHALL_EVIDENCE_SECRETS (NAME=secret) for the process `registries-cases`.
     """
+    warn_of_unlisted(owners=[owner])
     database = cases_database()
     known = agreement_commands.known_in(LiveCatalogue().current(database))
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"

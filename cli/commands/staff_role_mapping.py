@@ -11,6 +11,7 @@ from pathlib import Path
 import click
 
 from chassis.util import yaml_files
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from services.identity.accounts.roles import Post
 from services.identity.notices import staff_sync_plan
@@ -40,6 +41,7 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
         return replace(first, now=datetime.now(UTC))
 
     rules = _read(file) if file else _current_rules(calls, name)
+    warn_of_unlisted([post.department for _, post in rules.posts], [post.hall for _, post in rules.posts])
     with explaining_key_errors():
         found, has_list = asyncio.run(_find(calls, name, rules))
         for line in _report_lines(name, found, rules):

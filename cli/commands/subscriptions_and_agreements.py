@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
@@ -51,6 +52,7 @@ def add(grantee: str, reference: str, until: datetime, **parts: tuple[str, ...])
     agreed = {part: values for part, values in parts.items() if values}
     if not agreed:
         raise click.UsageError("say what it allows: --type, --department, --region, --kind or --item ('*' means any)")
+    warn_of_unlisted(agreed.get("departments", ()), owners=[grantee])
     now = datetime.now(UTC)
     database = cases_database()
     catalogue = LiveCatalogue().current(database)

@@ -12,7 +12,9 @@ import click
 
 from cli.commands.account_merge import join
 from cli.commands.account_recovery import recover
+from cli.commands.staff_invitations import invite, link_of, print_invitations
 from cli.common import existence_checks
+from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import identity_call, user_name_of
 from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.actors import STAFF_ROLES
@@ -22,7 +24,7 @@ from services.identity.accounts.domain import Account
 from services.identity.accounts.roles import Post
 from services.identity.identifiers.domain import Particulars
 from services.identity.staff import commands as staff
-from services.identity.staff import queries, sign_in_diagnosis
+from services.identity.staff import onboarding, queries, sign_in_diagnosis
 
 _ROLE = click.Choice(STAFF_ROLES)
 
@@ -34,6 +36,8 @@ def user() -> None:
 
 user.add_command(recover)
 user.add_command(join)
+user.add_command(invite)
+user.add_command(print_invitations)
 
 
 @user.command()
@@ -41,14 +45,16 @@ user.add_command(join)
 @click.option(
     "--password-stdin", is_flag=True, help="Read the password from standard input. Without it, you are asked."
 )
+@click.option("--invite", "is_invited", is_flag=True, help="For staff: no password, but an invitation to choose one.")
 @click.option("--name", help="The name that pages show. Without it, the user name.")
-@click.option("--email", help="The email address. On a local platform you can leave it out.")
+@click.option("--email", help="The email address. On a local platform, or with --invite, you can leave it out.")
 @click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated. Without it, a citizen.")
 @click.option("--department", help="The department that the person works for.")
 @click.option("--hall", help="The hall where the person works. Officers of a hall see the cases of its region.")
 def add(
     username: str,
     password_stdin: bool,
+    is_invited: bool,
     name: str | None,
     email: str | None,
     roles: tuple[str, ...],
@@ -56,6 +62,15 @@ def add(
     hall: str | None,
 ) -> None:
     """Register the account USERNAME and print it as JSON."""
+    if is_invited and password_stdin:
+        raise click.UsageError("somebody who is invited chooses their own password: leave out --password-stdin")
+    warn_of_unlisted([department], [hall])
+    if is_invited:
+        form = {"username": username, "name": name or username, "email": email, "roles": roles}
+        new = onboarding.require_new_member(form | {"department": department, "hall": hall})
+        invited = {"email": new.particulars.email, "invitation": link_of(onboarding.open_account(identity_call(), new))}
+        click.echo(json.dumps(dataclasses.asdict(new.account) | invited, ensure_ascii=False, indent=2))
+        return
     if not email and operator_settings().environment == "production":
         raise click.UsageError("--email is missing")
     password = _read_password() if password_stdin else _ask_password()
@@ -138,6 +153,7 @@ def grant(username: str, roles: tuple[str, ...], department: str | None, hall: s
     The next token has the change. If the person moves to another department, all old roles, sessions and tokens end at
     once. Operators and auditors cannot have another role.
     """
+    warn_of_unlisted([department], [hall])
     with identity_call().transaction() as tx:
         post = staff.grant(tx, user_name_of(tx.session, username), roles, department=department, hall=hall)
     _print_post(username, post)

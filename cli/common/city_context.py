@@ -11,8 +11,9 @@ from chassis.config import settings
 from chassis.domain.place_settings import PlacesFile
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database, identity_database
-from contracts.city import InUse
+from contracts.city import City, InUse
 from services.cases.catalogue import cache
+from services.cases.city import directory, store, texts
 from services.cases.city.editing import Editing
 from services.identity.staff import queries as staff_queries
 
@@ -35,6 +36,20 @@ def editing() -> Iterator[Editing]:
         catalogue = cache.load(session)
     with database.transaction() as session:
         yield Editing(session, operator_actor().subject, catalogue, chosen.places_file, chosen.message_department)
+
+
+def current_city() -> City:
+    """Return the city as the pages know it."""
+    with editing() as opened:
+        version = store.load_newest(opened.session)
+    return City(
+        tag="",
+        source="file" if opened.places_file else "database",
+        is_declared=opened.places_file is not None or version.is_declared,
+        undeclared_halls=version.undeclared_halls,
+        directory=directory.for_readers(opened.directory_of(version)),
+        site=texts.completed(version.site),
+    )
 
 
 def in_use() -> InUse:

@@ -22,6 +22,7 @@ class OperatorSettings(BaseSettings):
     environment: Literal["local", "production"]
     base_url: settings.BaseUrl
     identity_database_url: SecretStr
+    time_zone: settings.TimeZone = "Asia/Shanghai"
     notify_client_secret: SecretStr | None = None
     web_client_secret: SecretStr | None = None
     hall_client_secret: SecretStr | None = None

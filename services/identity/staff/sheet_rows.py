@@ -37,7 +37,7 @@ class Person:
     keeps: tuple[str, ...]
 
 
-def error(row: int, field: StaffField, rule: StaffRule, **values: str) -> StaffError:
+def error(row: int, field: StaffField, rule: StaffRule, /, **values: str) -> StaffError:
     return {"row": row, "field": field, "rule": rule, "values": values}
 
 

@@ -8,12 +8,16 @@ import secrets
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
+from unittest.mock import Mock
 
 import click
 import pytest
+from pypdf import PdfReader
 from sqlalchemy import text
 
+from cli.common import city_context
 from cli.demo import production_guard
+from contracts.errors import ServiceUnavailable
 from services.identity import store
 from services.identity.account_recovery import password_reset
 from services.identity.audit_log.commands import record_action
@@ -22,6 +26,7 @@ from services.identity.audit_log.hash_chain import PURPOSE, chain_new_entries
 from services.identity.encryption import Cipher, is_secret
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
+from tests.support.gateway.city import make_city, named
 from tests.support.identity.commands import run
 from tests.support.identity.oauth_driver import BASE, CLIENT_KEY, COOKIE_KEY, Driver
 from tests.support.servers.command_line import open_pipe, standard_input
@@ -439,3 +444,40 @@ def test_an_existing_client_can_be_granted_the_work_scope(run, new_id, identity_
     assert (client.scopes, client.hall) == (("events", "cases:work"), "centre")
     assert run("client", "grant", new_id, "--scope", "all")[2].startswith("onehall: scopes: all is unknown")
     assert stored(identity_database, new_id) == client
+
+
+@pytest.fixture
+def declared(monkeypatch):
+    city = make_city({"name": named("临江政务")})
+    monkeypatch.setattr(city_context, "current_city", lambda: city)
+    return city
+
+
+def test_a_department_outside_the_directory_is_only_warned_of(run, new_id, declared, monkeypatch):
+    where = ("--department", "civil-afairs", "--hall", "nowhere")
+    for command in (
+        ("user", "add", new_id, "--invite", "--role", "officer"),
+        ("user", "grant", new_id),
+        add_client_args(new_id),
+    ):
+        code, _, warned = run(*command, *where)
+        assert code == 0
+        assert "no department civil-afairs. Did you mean civil-affairs (民政局)?" in warned
+        assert "no hall nowhere" in warned
+    assert run("user", "grant", new_id, "--hall", "civic-centre")[::2] == (0, "")
+    declared["is_declared"] = False
+    assert run("user", "grant", new_id, *where)[::2] == (0, "")
+    monkeypatch.setattr(city_context, "current_city", Mock(side_effect=ServiceUnavailable("database")))
+    assert run("user", "grant", new_id, *where)[::2] == (0, "")
+
+
+@pytest.mark.usefixtures("declared")
+def test_staff_are_invited_again_and_their_slip_is_written(run, new_id, tmp_path):
+    added = run("user", "add", new_id, "--invite", "--name", "王五", "--role", "clerk", "--hall", "civic-centre")
+    first, second = json.loads(added[1])["invitation"], run("user", "invite", new_id)[1].strip()
+    assert first != second
+    file = tmp_path / "slips.pdf"
+    assert run("user", "invitations", str(file), "--user", new_id)[:2] == (0, f"{file}: 1 invitation\n")
+    printed = PdfReader(file).pages[0].extract_text().replace("\u200b", "")
+    assert all(part in printed for part in ("临江政务", "王五", "市民中心", second.rpartition("/")[2]))
+    assert file.stat().st_mode & 0o077 == 0

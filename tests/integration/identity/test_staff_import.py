@@ -67,6 +67,9 @@ class Office:
         notices = [each["data"]["alert"] for each in self.events(username) if "alert" in each["data"]]
         return list(self.run(get_security_notices, notices, by=SENDER).values())
 
+    def owner(self, username, sessions):
+        return self.run(require_owner, sessions[username], by=Actor(self.subject(username), "web"))
+
     def slip(self, username):
         return self.run(invitations.print_slips, subject=self.subject(username))
 
@@ -111,7 +114,7 @@ def test_a_second_import_finds_everybody_again_in_any_order(office):
     [
         (0, {"phone": "13800000009"}, ("zhangwei", "changed", "phone")),
         (0, {"name": "张玮"}, ("zhangwei", "changed", "name")),
-        (1, {"department": "water"}, ("zhangwei2", "changed", "department")),
+        (1, {"department": "parks"}, ("zhangwei2", "changed", "department")),
         (3, {"name": "单雄心", "hall": "east"}, ("a017", "changed", "name", "hall")),
         (4, {"hall": ""}, ("nana", "changed", "hall")),
         (4, {"hall": "", "keeps": ["hall"], "staff_number": "9"}, ("nana", "changed", "staff_number")),
@@ -181,16 +184,16 @@ def test_who_leaves_or_moves_is_signed_out_and_hands_over_their_work(office, dri
     sessions = {name: office.accept(name) for name in ("wangfang", "liuyang", "chenjing")}
     assert office.call(stays, moves, dry_run=True)["missing"] == 1
     office.save(stays | {"roles": ["officer", "editor"]}, moves)
-    assert office.run(require_owner, sessions["chenjing"])
+    assert office.owner("chenjing", sessions)
     assert office.save(stays, moves, disable_missing=True) == [
         ("wangfang", "changed", "roles"),
         ("chenjing", "disabled"),
     ]
-    assert office.run(require_owner, sessions["wangfang"]).account.roles == ("officer",)
+    assert office.owner("wangfang", sessions).account.roles == ("officer",)
     assert office.events("wangfang")[-1]["type"].endswith("staff.appointed")
     for name, logged in (("liuyang", "granted officer water -"), ("chenjing", "disabled")):
         with pytest.raises(SessionEnded):
-            office.run(require_owner, sessions[name])
+            office.owner(name, sessions)
         assert office.events(name)[-1]["type"].endswith("staff.left")
         entries = office.read("SELECT detail, viewer FROM access_log WHERE account = :it", it=office.subject(name))
         assert (logged, OPERATOR.subject) in entries
