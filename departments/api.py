@@ -16,6 +16,16 @@ from departments.calling import Caller
 LanguageText = dict[str, str]
 
 
+class NamedItem(TypedDict):
+    item: str
+    item_name: LanguageText
+
+
+class ItemWithdrawal(TypedDict):
+    successor: NamedItem | None
+    """the item that people use instead"""
+
+
 class After(TypedDict):
     items: list[str]
     days: int
@@ -58,11 +68,6 @@ class Fee(TypedDict):
     text: LanguageText
     per: NotRequired[Literal["once", "month", "year", "piece"] | None]
     """what the amount is for"""
-
-
-class NamedItem(TypedDict):
-    item: str
-    item_name: LanguageText
 
 
 class ItemDocument(TypedDict):
@@ -251,6 +256,8 @@ class Item(TypedDict):
     version: NotRequired[int | None]
     online: NotRequired[bool | None]
     """whether people can apply for it here"""
+    withdrawn: NotRequired[ItemWithdrawal | None]
+    """only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"""
     name: LanguageText
     summary: NotRequired[LanguageText | None]
     kind: str

@@ -266,6 +266,7 @@ class DraftSummary(TypedDict):
     expires_at: str
     filed_as: str | None
     is_outdated: bool
+    is_withdrawn: NotRequired[bool]
 
 
 class DraftRow(DraftSummary):

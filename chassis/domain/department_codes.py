@@ -23,7 +23,7 @@ def department_of(official: str) -> tuple[str, dict[str, str]]:
     Known departments are found in the table, even if the name begins with a region such as 区. For others the code is
     made from the name alone, so the next import gives the same code.
     """
-    code = next(filter(None, map(_known().get, _without_regions(official))), None)
+    code = next(filter(None, map(_known().get, without_regions(official))), None)
     if code:
         return code, name_of(code) or {}
     return _code_of(official), {"zh-Hans": official, "zh-Hant": to_traditional(official)}
@@ -35,7 +35,7 @@ def name_of(code: str) -> dict[str, str] | None:
     return {language: name for language, name in entry.items() if language != "also"} if entry else None
 
 
-def _without_regions(name: str) -> Iterator[str]:
+def without_regions(name: str) -> Iterator[str]:
     """Yield the name, and then the name without its first region, and so on. It may begin with several regions, such as
     广安市广安区民政局."""
     yield name

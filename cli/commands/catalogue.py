@@ -1,30 +1,44 @@
-"""The command `onehall catalogue`. It imports, publishes and checks service items."""
+"""The command `onehall catalogue`. It copies, imports, publishes, checks and withdraws service items."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 import click
 
+from chassis.db.database import Database
+from chassis.domain.department_codes import department_of
 from chassis.util.spreadsheets import table_reader
+from cli.commands import catalogue_templates
+from cli.common import city_context
+from cli.common.catalogue_messages import print_errors, refuse
+from cli.common.identity_context import note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
-from services.cases.catalogue import cache, publishing, yaml_loader
+from contracts.city import Directory
+from contracts.near_miss import Spellings
+from services.cases.catalogue import cache, directory_checks, publishing, store, withdrawal, yaml_loader
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.data_import.item_lists import BrokenList
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import LANGUAGES, Catalogue
+from services.cases.catalogue.model import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
 from services.cases.catalogue.validation import rules as validation_rules
+from services.cases.drafts.commands import notify_of_withdrawal
 
-MAX_SHOWN = 50
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
 @click.group()
 def catalogue() -> None:
-    """Import, publish and check service items."""
+    """Copy, import, publish, check and withdraw service items."""
+
+
+catalogue.add_command(catalogue_templates.list_templates)
+catalogue.add_command(catalogue_templates.copy_template)
 
 
 @catalogue.command("import")
@@ -34,8 +48,9 @@ def import_list(file: Path) -> None:
 
     The file is an Excel or WPS workbook, or text with separators. Columns: item_code, name, department, region,
     main_item, kind, or their official Chinese names. A row that has changed since the last import becomes a new version
-    of its item. An unchanged row changes nothing, and neither does a row for an item that has its own form here. If a
-    row is broken, nothing is saved, and all broken rows are listed.
+    of its item. An unchanged row changes nothing, and neither does a row for an item that has its own form here or is
+    withdrawn. If a row is broken, nothing is saved, and all broken rows are listed. Departments are found in the
+    directory by their names and other spellings, and those that it lacks are named.
 
     A list may have 100,000 rows and 50 MB. Totals and signatures below it are skipped.
     """
@@ -43,26 +58,33 @@ def import_list(file: Path) -> None:
         raise click.ClickException(f"{file} is larger than {table_reader.MAX_BYTES:,} bytes")
     database = cases_database()
     items = cache.published(database).all()
-    own = {str(each) for item in items if item.is_online for each in (item.code, item.description.get("official_code"))}
+    own = _codes_of(item for item in items if item.is_online)
+    withdrawn = _codes_of(item for item in items if item.is_withdrawn)
+    directory = _declared_directory()
+    find_department = directory_checks.Departments(directory).code_and_name if directory else department_of
     imported = {item.code: (item.department, item.region) for item in items if not item.is_online}
     try:
         with Progress(f"reading {file.name}") as progress:
-            read = item_lists.read_list(file.read_bytes(), own, imported)
+            read = item_lists.read_list(file.read_bytes(), own, imported, withdrawn, find_department)
             progress.text = f"checking {len(read.items):,} items"
             checked = publishing.check_before(database, publishing.new_versions_of_import, read.items)
             progress.text = f"saving {len(read.items):,} items"
             with database.transaction() as session:
                 done = publishing.publish_import(session, read.items, datetime.now(UTC), checked)
+                if done.codes:
+                    note_change(session, "item", file.name, f"imported: {done.new:,} new, {done.changed:,} changed")
     except BrokenList as broken:
-        _refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.errors)
+        refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.errors)
     except BrokenCatalogue as broken:
-        _refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.errors))
+        refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.errors))
     else:
         for line, reason in read.skipped:
             click.echo(f"{file.name}:{line}: skipped: {reason}")
+        if directory:
+            _warn_of_new_entries(read.items, directory)
         summary = (
             f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged, {read.known:,} with a form here"
-        )
+        ) + (f", {read.withdrawn:,} withdrawn" if read.withdrawn else "")
         click.echo(summary)
         progress.end_log(summary)
 
@@ -81,10 +103,59 @@ def publish(paths: tuple[Path, ...]) -> None:
         checked = publishing.check_before(database, publishing.new_versions_of_files, descriptions)
         with database.transaction() as session:
             done = publishing.publish_files(session, descriptions, datetime.now(UTC), checked)
+            for code in done.codes:
+                note_change(session, "item", code, "published from a file")
     except BrokenCatalogue as broken:
-        _refuse(map(str, broken.errors))
+        refuse(map(str, broken.errors))
     else:
+        _warn_of_directory(each for each in descriptions if each["code"] in done.codes)
+        _warn_of_old_files(database, descriptions)
         click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
+
+
+@catalogue.command()
+@click.argument("codes", nargs=-1)
+@click.option("--successor", metavar="CODE", help="The item that people use instead.")
+@click.option("--demo", is_flag=True, help="Withdraw all items that have come with a release.")
+def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
+    """Withdraw service items: nobody finds or files them any more.
+
+    Their cases and certificates go on. Owners of drafts are notified, and the page of each item names its successor.
+    No bulletin is published. `restore` publishes them again.
+    """
+    if not codes and not demo:
+        raise click.UsageError("name the codes of the items, or use --demo")
+    database, now = cases_database(), datetime.now(UTC)
+    cache.published(database)
+    lines = []
+    try:
+        with database.transaction() as session:
+            wanted = [*codes, *(withdrawal.list_shipped(session) if demo else ())]
+            for before, after in withdrawal.withdraw(session, wanted, successor, now):
+                instead = after.description[WITHDRAWN].get("successor")
+                what = "withdrawn" + (f", successor {instead}" if instead else "")
+                note_change(session, "item", after.code, what)
+                owners = 0 if before.is_withdrawn else notify_of_withdrawal(session, after.code, instead, now)
+                lines.append(f"{after.code}: {what}" + (f"; owners of drafts notified: {owners:,}" if owners else ""))
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors), "withdrawn")
+    click.echo(
+        "\n".join(lines) or "nothing changed: " + ("withdrawn already" if codes else "no item of the demo is open")
+    )
+
+
+@catalogue.command()
+@click.argument("codes", nargs=-1, required=True)
+def restore(codes: tuple[str, ...]) -> None:
+    """Publish withdrawn service items again, as they were. Their drafts can be filed again."""
+    try:
+        with cases_database().transaction() as session:
+            restored = withdrawal.restore(session, codes, datetime.now(UTC))
+            for code in restored:
+                note_change(session, "item", code, "restored")
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors))
+    click.echo("\n".join(f"{code}: published again" for code in restored) or "nothing changed: not withdrawn")
 
 
 @catalogue.command()
@@ -97,35 +168,75 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     This checks all published items, together with the items in YAML files if you name some. Publishing makes the same
     checks: texts that are not translated, steps that nobody reaches or that never end, circular proofs (to get a
     document, you need the document itself) and strange proofs (nobody issues the document, or the platform already has
-    it). The exit code is 2 if there is an error.
+    it). The exit code is 2 if there is an error. A department or a region that the directory lacks is a warning.
     """
     try:
         descriptions = yaml_loader.read_files(paths)
         codes = {each["code"] for each in descriptions}
         others = [item.description for item in _published(shipped).all() if item.code not in codes]
-        all_items = [*descriptions, *others]
-        errors = validation_rules.errors_of(all_items)
+        withdrawn = [each for each in others if WITHDRAWN in each]
+        checked = [*descriptions, *(each for each in others if WITHDRAWN not in each)]
+        errors = validation_rules.errors_of(checked, withdrawn)
     except BrokenCatalogue as broken:
         errors = broken.errors
     if errors:
-        _print_errors(error.text_in(language) for error in errors)
+        print_errors(error.text_in(language) for error in errors)
         raise click.ClickException(f"{len(errors):,} faults")
-    click.echo(f"{len(all_items):,} items, no faults")
+    if not shipped:
+        # an import names what the directory lacks once for the whole list
+        _warn_of_directory(descriptions or [each for each in checked if each["online"]], language)
+    click.echo(f"{len(checked):,} items, no faults")
 
 
 def _published(shipped: bool) -> Catalogue:
     return yaml_loader.shipped() if shipped else cache.published(cases_database())
 
 
-def _refuse(errors: Iterable[str]) -> None:
-    lines = list(errors)
-    _print_errors(lines)
-    raise click.ClickException(f"nothing was published: {len(lines):,} faults")
+def _declared_directory() -> Directory | None:
+    directory, is_declared = city_context.read_directory(None)
+    return directory if is_declared else None
 
 
-def _print_errors(errors: Iterable[str]) -> None:
-    lines = list(errors)
-    for line in lines[:MAX_SHOWN]:
-        click.echo(line, err=True)
-    if len(lines) > MAX_SHOWN:
-        click.echo(f"... and {len(lines) - MAX_SHOWN:,} more", err=True)
+def _warn_of_directory(descriptions: Iterable[dict[str, Any]], language: str = "en") -> None:
+    if directory := _declared_directory():
+        warnings = directory_checks.warnings_of(descriptions, directory)
+        print_errors(f"warning: {each.text_in(language)}" for each in warnings)
+
+
+def _warn_of_old_files(database: Database, descriptions: Iterable[dict[str, Any]]) -> None:
+    """Name the files that were not published because a higher version is. Withdrawing and restoring add versions that
+    no file has."""
+    with database.transaction() as session:
+        current = store.load_published_versions(session)
+    for each in descriptions:
+        code, published = each["code"], current[each["code"]]
+        if published.is_withdrawn:
+            click.echo(f"warning: {publishing.withdrawn_error(code, current)}", err=True)
+        elif published.digest != publishing.digest(each):
+            reason = f"version {published.version} is published; to replace it, use version {published.version + 1}"
+            click.echo(f"warning: {code}: {reason}", err=True)
+
+
+def _warn_of_new_entries(items: Sequence[dict[str, Any]], directory: Directory) -> None:
+    """Name each department and region of a list once that the directory lacks."""
+    departments, regions = Spellings(directory["departments"]), Spellings(directory["regions"])
+    named = Counter((each["department"], each["department_name"]["zh-Hans"]) for each in items)
+    warnings = []
+    for (code, name), count in named.items():
+        found = departments.find(code)
+        if found is None:
+            near = departments.nearest(name)
+            hint = f"if it is {near['name']['zh-Hans']} ({near['code']})" if near else "if the directory has it"
+            warnings.append(
+                f"new department {name} ({code}) in {count:,} rows: add it to the directory with this code, or,"
+                f" {hint}, add this spelling there and import again"
+            )
+        elif found.get("closed"):
+            warnings.append(f"{name} ({code}) of {count:,} rows is closed in the directory")
+    unknown = Counter(each["region"][:6] for each in items if regions.find(each["region"][:6]) is None)
+    warnings += [f"the directory has no region {code} of {count:,} rows" for code, count in unknown.items()]
+    print_errors(f"warning: {each}" for each in warnings)
+
+
+def _codes_of(items: Iterable[ServiceItem]) -> set[str]:
+    return {code for item in items for code in (item.code, item.description.get("official_code")) if code}

@@ -33,7 +33,10 @@ _STAFF = text(
     """
 )
 _KEYS = text("SELECT created_at AS at, kid, alg, current_from FROM signing_keys WHERE created_at >= :since")
-_ITEMS = text("SELECT published_at AS at, code, version FROM item_versions WHERE published_at >= :since")
+_ITEMS = text(
+    "SELECT published_at AS at, code, version FROM item_versions"
+    " WHERE published_at >= :since AND content -> 'withdrawn' IS NULL"
+)
 
 
 class Since(click.ParamType[datetime]):

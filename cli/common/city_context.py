@@ -11,8 +11,9 @@ from chassis.config import settings
 from chassis.domain.place_settings import PlacesFile
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database, identity_database
-from contracts.city import City, InUse
+from contracts.city import City, Directory, InUse
 from services.cases.catalogue import cache
+from services.cases.catalogue.model import Catalogue
 from services.cases.city import directory, store, texts
 from services.cases.city.editing import Editing
 from services.identity.staff import queries as staff_queries
@@ -55,3 +56,18 @@ def current_city() -> City:
 def in_use() -> InUse:
     with identity_database().transaction() as session:
         return staff_queries.in_use(session)
+
+
+def read_directory(catalogue: Catalogue | None) -> tuple[Directory, bool]:
+    """Return the directory with all languages, and whether it is declared.
+
+    With a `catalogue`, it also has the departments that only items name. So has a places file, which lists none.
+    """
+    database, chosen = cases_database(), settings.load(CitySettings)
+    with database.transaction() as session:
+        version = store.load_newest(session)
+        if catalogue is None and chosen.places_file is not None:
+            catalogue = cache.load(session)
+    used = directory.departments_of(catalogue, [chosen.message_department]) if catalogue else {}
+    entered = directory.with_implied(directory.entered(version, chosen.places_file), used)
+    return directory.for_readers(entered), version.is_declared or chosen.places_file is not None

@@ -42,7 +42,7 @@ from contracts.events.cases import (
     CorrectionRequested,
 )
 from contracts.events.declarations import CaseDeclarationChecked, CaseDeclarationOverdue, CaseDeclared
-from contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring
+from contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring, DraftItemWithdrawn
 from contracts.events.evidence import (
     CaseEvidenceAnswered,
     CaseEvidenceOverdue,
@@ -195,6 +195,7 @@ EVENTS: tuple[type[Event], ...] = (
     ResultIssued,
     DraftExpiring,
     DraftExpired,
+    DraftItemWithdrawn,
     ApplyNow,
     AnswerDue,
     AppointmentNear,
@@ -355,6 +356,7 @@ __all__ = [
     "DraftEvent",
     "DraftExpired",
     "DraftExpiring",
+    "DraftItemWithdrawn",
     "EncounterEvent",
     "EncounterRated",
     "EncounterRatingChanged",

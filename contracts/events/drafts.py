@@ -38,3 +38,13 @@ class DraftExpired(DraftEvent):
     """A draft was deleted, because it was not changed for too long."""
 
     type = "draft.expired"
+
+
+@dataclass(frozen=True, slots=True)
+class DraftItemWithdrawn(DraftEvent):
+    """The service item of a draft was withdrawn, so the draft cannot be filed. `successor` is the item that people use
+    instead, or `-`."""
+
+    type = "draft.item-withdrawn"
+
+    successor: str = "-"

@@ -226,10 +226,17 @@ class Wishes(BaseModel):
     granted: LanguageText | None = None
 
 
+class ItemWithdrawal(BaseModel):
+    successor: NamedItem | None = Field(description="the item that people use instead")
+
+
 class Item(BaseModel):
     code: str
     version: int | None = None
     online: bool | None = Field(default=None, description="whether people can apply for it here")
+    withdrawn: ItemWithdrawal | None = Field(
+        default=None, description="only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"
+    )
     name: LanguageText
     summary: LanguageText | None = None
     kind: str

@@ -15,7 +15,15 @@ from starlette.responses import RedirectResponse, Response
 from starlette.types import Scope
 
 from chassis.util import request_context
-from contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError, SessionEnded, StepUpRequired
+from contracts.errors import (
+    InvalidInput,
+    ItemNotOnline,
+    NotFound,
+    NotPermitted,
+    ServiceError,
+    SessionEnded,
+    StepUpRequired,
+)
 from gateway import problems
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import ACTING
@@ -184,6 +192,8 @@ async def on_error(request: Request, error: Exception) -> Response:
         return (page or Page(request, None)).render(
             "shared/draft_gone.html", status=404, others=_switch_account_url(page)
         )
+    if isinstance(error, ItemNotOnline) and wants_page(request) and (shown := await _withdrawn(request, error.args[0])):
+        return shown
     if wants_page(request):
         # so that the error's page can lead back to the form with what was typed
         await form_recovery.read(request)
@@ -195,6 +205,20 @@ async def on_error(request: Request, error: Exception) -> Response:
     return error_response(
         request, problem, problems.headers_of(error, problem), page, await _principals(page), **extensions
     )
+
+
+async def _withdrawn(request: Request, code: str) -> Response | None:
+    """Return the page that says that an item was withdrawn and names its successor, or None if it was not."""
+    request.app.state.items.forget(code)
+    try:
+        item = await request.app.state.items.get(code)
+    except (ServiceError, InternalError):
+        return None
+    if not item.get("withdrawn"):
+        return None
+    page = await _page_of_visitor(request) or Page(request, None)
+    draft, status = request.path_params.get("draft"), 200 if request.method == "GET" else 409
+    return page.render("shared/item_withdrawn.html", status=status, item=item, draft=draft, is_error=True)
 
 
 async def on_invalid_request(request: Request, error: Exception) -> Response:

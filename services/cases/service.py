@@ -28,7 +28,7 @@ from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
-from services.cases.catalogue import home_page, listing
+from services.cases.catalogue import home_page, listing, withdrawal
 from services.cases.catalogue.model import Filter
 from services.cases.city.service import CityEntrypoints
 from services.cases.consultations import commands as consultations
@@ -167,6 +167,7 @@ class CasesService(
             "region_name": self.places.name_of(item.region),
             "contacts": contacts_of(self.places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),
+            **withdrawal.withdrawal_view(catalogue, item),
         }
 
     @rpc

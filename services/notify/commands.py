@@ -27,6 +27,7 @@ from contracts.events import (
     CaseSuspended,
     CodeIssued,
     DraftEvent,
+    DraftItemWithdrawn,
     MessageEvent,
     RaterEvent,
     RectificationClosed,
@@ -125,11 +126,12 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
 
 
 def notify_of_draft(session: Session, envelope: Envelope) -> None:
-    """Notify the owner of a draft by inbox and mail that it expires soon, or that it was deleted."""
+    """Notify the owner of a draft by inbox and mail that it expires soon, was deleted, or can no longer be filed."""
     event = envelope.data
     if not isinstance(event, DraftEvent):
         raise TypeError(f"{envelope.type} is about no draft")
-    notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
+    successor = event.successor if isinstance(event, DraftItemWithdrawn) and event.successor != "-" else None
+    notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, successor, event.item)
     store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 

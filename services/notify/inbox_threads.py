@@ -17,7 +17,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.notify import template_versions
 from services.notify.locales import LOCALES
-from services.notify.queries import HelpersOf, decode_cursor, encode_cursor, find_helpers, present_message
+from services.notify.queries import HelpersOf, decode_cursor, encode_cursor, find_helpers, find_names, present_message
 from services.notify.rendering import SHARED, ItemNames, Topic, name_of, what_happened
 from services.notify.template_versions import LocalizedText
 
@@ -129,8 +129,7 @@ def present_threads(
     """Return a page of the inbox in the form of the API, with its texts in every language. `names_of` and `helpers_of`
     may call another service, so call this outside a transaction."""
     helpers = find_helpers((row for thread in page.threads for row, _ in thread), helpers_of)
-    items = {row.item for thread in page.threads for row, _ in thread if row.item}
-    names = {item: names_of(item) for item in items}
+    names = find_names((row for thread in page.threads for row, _ in thread), names_of)
     items_shown = [_present(thread, names, base_url, helpers) for thread in page.threads]
     return {"items": items_shown, "next": page.next, "unread": page.unread}
 
@@ -147,7 +146,7 @@ def _present(
     front = thread[0][0]
     called = names.get(front.item, {})
     topic = Topic(front.event, front.number, front.item)
-    messages = [present_message(row, contents, names.get(row.item, {}), base_url, helpers) for row, contents in thread]
+    messages = [present_message(row, contents, names, base_url, helpers) for row, contents in thread]
     for message, (row, _) in zip(messages, thread, strict=True):
         about = Topic(row.event, row.number, row.item)
         message["title"] = {

@@ -58,14 +58,20 @@ def present_inbox(
     `names_of` and `helpers_of` may call another service, so call this function outside a transaction.
     """
     helpers = find_helpers(page.rows, helpers_of)
-    names = {item: names_of(item) for item in {row.item for row in page.rows} if item}
+    names = find_names(page.rows, names_of)
     return {
         "items": [
-            present_message(row, contents, names.get(row.item, {}), base_url, helpers)
+            present_message(row, contents, names, base_url, helpers)
             for row, contents in zip(page.rows, page.contents, strict=True)
         ],
         "next": page.next,
     }
+
+
+def find_names(rows: Iterable[Any], names_of: Callable[[str], ItemNames]) -> dict[str, ItemNames]:
+    """Return the names of the service items that these messages mention, by their codes."""
+    items = {item for row in rows for item in (row.item, Topic(row.event, row.number, row.item).successor) if item}
+    return {item: names_of(item) for item in items}
 
 
 def find_helpers(rows: Iterable[Any], helpers_of: HelpersOf) -> Mapping[str, Mapping[str, str]]:
@@ -76,7 +82,11 @@ def find_helpers(rows: Iterable[Any], helpers_of: HelpersOf) -> Mapping[str, Map
 
 
 def present_message(
-    row: Any, contents: LocalizedText, names: ItemNames, base_url: str, helpers: Mapping[str, Mapping[str, str]]
+    row: Any,
+    contents: LocalizedText,
+    names: Mapping[str, ItemNames],
+    base_url: str,
+    helpers: Mapping[str, Mapping[str, str]],
 ) -> dict[str, Any]:
     known = helpers.get(row.number, {}) if row.is_helped else {}
     texts = {locale: _text(row, locale, names, base_url, contents[locale], known) for locale in LOCALES}
@@ -96,13 +106,21 @@ def present_message(
 
 
 def _text(
-    row: Any, locale: str, names: ItemNames, base_url: str, contents: Mapping[str, str], helpers: Mapping[str, str]
+    row: Any,
+    locale: str,
+    names: Mapping[str, ItemNames],
+    base_url: str,
+    contents: Mapping[str, str],
+    helpers: Mapping[str, str],
 ) -> Text:
     if row.change is not None:
         return Text(**contents)
     # if the message asked for something by a certain day, it keeps that day
     case_state = CaseState("", answer_by=row.answer_by, helpers=helpers)
-    return render(Topic(row.event, row.number, row.item, row.department, case_state), locale, names, base_url, contents)
+    topic = Topic(
+        row.event, row.number, row.item, row.department, case_state, successor_names=names.get(row.number, {})
+    )
+    return render(topic, locale, names.get(row.item, {}), base_url, contents)
 
 
 def encode_cursor(at: datetime, row: str) -> str:

@@ -16,7 +16,7 @@ from jinja2 import Environment, StrictUndefined, Template
 from chassis.util import yaml_files
 from services.notify.domain import Form
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import OF_CASES
+from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
@@ -116,7 +116,7 @@ class Topic:
     `number` nor `item`.
 
     For a message to a department, `number` is the id of that message, and there is no item. If several cases were
-    assigned to an officer, `number` is how many there are.
+    assigned to an officer, `number` is how many there are. For a withdrawn item, it is the code of its successor.
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
@@ -129,10 +129,16 @@ class Topic:
     department: str | None = None
     case_state: CaseState | None = None
     is_without_sign_in: bool = False
+    successor_names: ItemNames = field(default_factory=dict)
+
+    @property
+    def successor(self) -> str | None:
+        return self.number if self.event == ITEM_WITHDRAWN else None
 
     def link(self, base_url: str) -> str:
         if self.event.startswith("draft."):
-            return f"{base_url}/cases"
+            page = f"items/{self.successor or self.item}" if self.event == ITEM_WITHDRAWN else "cases"
+            return f"{base_url}/{page}"
         if self.is_for_operators:
             return f"{base_url}/operator/staff"
         if self.event.startswith("rater."):
@@ -164,7 +170,7 @@ class Topic:
     @property
     def is_of_case(self) -> bool:
         """Whether `number`, if there is one, is the number of a case."""
-        return not self.event.startswith("message.") and self.event != SHARED
+        return not self.event.startswith("message.") and self.event not in (SHARED, ITEM_WITHDRAWN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,6 +232,7 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         "number": topic.number,
         "item": _item_label(topic, locale, names),
         "department": topic.department,
+        "successor": _one_line(in_language(topic.successor_names, locale)) or topic.successor or "",
         "link": topic.link(base_url),
         "progress": _progress(topic, base_url),
     }

@@ -71,6 +71,7 @@ EXAMPLE = {
     "outcome": "provided",
     "joint": "202611240000020",
     "joint_item": "birth",
+    "successor": "residence-permit-330102",
     "answer": "7c9e6679-7425-40de-944b-e07fc1f90ae7",
     "faults": "/valid_until:future",
     "changes": "documents limits",

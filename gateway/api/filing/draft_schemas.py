@@ -89,6 +89,9 @@ class ListedDraft(BaseModel):
         default=None, description="in lists: whom or what the application is about, if that was answered already"
     )
     is_outdated: bool = Field(description="whether a newer version of the item is published")
+    is_withdrawn: bool | None = Field(
+        default=None, description="whether its item was withdrawn. Then it can be neither renewed nor filed"
+    )
 
 
 class DraftList(BaseModel):

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any, Final
 
 from chassis.domain.case_responses import DraftFile, DraftView
-from contracts.errors import Fault, NotFound
+from contracts.errors import Fault, ItemNotOnline, NotFound
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.forms.fields import Field, shown_value
@@ -191,7 +191,11 @@ class DraftContext:
 
 
 async def open_draft(page: Page, draft: str) -> DraftContext:
-    return DraftContext(page, await page.call(cases.get_draft, draft))
+    """Return the draft for one of its pages. Raise `ItemNotOnline` if it can no longer be filed."""
+    found = await page.call(cases.get_draft, draft)
+    if found["draft"].get("is_withdrawn"):
+        raise ItemNotOnline(found["draft"]["item"])
+    return DraftContext(page, found)
 
 
 def draft_url(page: Page, draft: str) -> str:

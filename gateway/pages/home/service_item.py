@@ -14,6 +14,8 @@ router = APIRouter(prefix="/items")
 @router.get("/{code:code}")
 async def show_item(page: ThisPage, code: str) -> Response:
     item = await page.items.get(code)
+    if item.get("withdrawn"):
+        return page.render("shared/item_withdrawn.html", item=item, draft=None, is_error=False)
     unit = item.get("day_unit", "working")
     promised, statutory = (
         limit_in_words(item[limit], unit, page.translate) if item.get(limit) is not None else ""

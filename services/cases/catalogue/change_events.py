@@ -10,6 +10,7 @@ from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import ItemChanged
 from services.cases.catalogue import store
+from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.store import PublishedVersion
 
@@ -26,7 +27,11 @@ words are not announced."""
 def emit(session: Session, new_versions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]) -> None:
     """Add an event for each item that was published before and has changed. The catalogue's revision must be locked."""
     previous = [(each["code"], current[each["code"]].version) for each in new_versions if each["code"] in current]
-    before = {each["code"]: each for each in store.load_versions(session, previous)}
+    # citizens were not told of a withdrawal, so a newer version is compared with the one that they knew
+    before = {
+        each["code"]: store.load_last_open(session, each["code"])[0] if WITHDRAWN in each else each
+        for each in store.load_versions(session, previous)
+    }
     for each in new_versions:
         if changed := changes_of(before.get(each["code"], each), each):
             event = ItemChanged(each["code"], each["department"], each["region"], each["kind"], " ".join(changed))

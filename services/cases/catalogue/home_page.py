@@ -64,12 +64,12 @@ def guide(catalogue: Catalogue, popular: Sequence[str]) -> dict[str, Any]:
     Each life event and theme is `{"code", "total", "items"}`. `items` has some of its items, the ones filed most often
     first. Life events and themes without an item are left out.
     """
-    filed = [catalogue.get(code) for code in popular if code in catalogue]
+    filed = [catalogue.get(code) for code in popular if code in catalogue and not catalogue.is_withdrawn(code)]
     return {
         "life_events": _parts(catalogue, LIFE_EVENTS, filed),
         "themes": _parts(catalogue, THEMES, filed),
         "popular": [_view(item) for item in _examples(catalogue, filed)],
-        "total": len(catalogue.all()),
+        "total": len(catalogue.search(None).items),
     }
 
 

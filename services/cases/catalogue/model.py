@@ -28,6 +28,9 @@ from services.cases.workflow.procedure import Procedure
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 
+WITHDRAWN = "withdrawn"
+"""The key that marks the version of a withdrawn item (`catalogue.withdrawal`). Files cannot have it."""
+
 _LISTED = (
     "code",
     "name",
@@ -108,6 +111,11 @@ class ServiceItem:
     def is_online(self) -> bool:
         """Whether a case can be filed here. If not, the item only says which department offers it."""
         return bool(self.description["online"])
+
+    @property
+    def is_withdrawn(self) -> bool:
+        """Whether nobody finds or files the item any more. Its cases and results go on."""
+        return WITHDRAWN in self.description
 
     def is_filed_at(self, channel: str) -> bool:
         """Return whether people can do everything for this item at a channel. A kiosk can only take photos of
@@ -265,6 +273,8 @@ class Catalogue:
     Imported lists have signposts under the official codes of items. If an item that can be filed here names its
     official code, the signpost is left out, and its code leads to the item.
 
+    Withdrawn items are known by their codes and are in `all`, but in no list and no search.
+
     The search also finds services that other offices handle (`referrals`). `systems` maps the codes of items to the
     departments' own case systems that get their new cases.
     """
@@ -277,9 +287,13 @@ class Catalogue:
         systems: Mapping[str, str] = MappingProxyType({}),
     ) -> None:
         known = {item.code: item for item in sorted(items, key=lambda item: item.code)}
-        described = (item for item in known.values() if "official_code" in item.description and item.is_online)
+        # a withdrawn item goes on hiding its signpost, unless an open item has the same official code
+        full = [item for item in known.values() if item.is_withdrawn]
+        full += [item for item in known.values() if item.is_online]
+        described = (item for item in full if "official_code" in item.description)
         self._official = {item.description["official_code"]: item for item in described}
         self._items = {code: item for code, item in known.items() if self._official.get(code, item) is item}
+        self._public = [item for item in self._items.values() if not item.is_withdrawn]
         self.referrals = referrals
         self.systems = systems
         self.revision = revision
@@ -330,8 +344,27 @@ class Catalogue:
 
     @cached_property
     def _issuers(self) -> dict[str, ServiceItem]:
-        results = ((item, item.description.get("result", {})) for item in reversed(self._items.values()))
-        return {result["code"]: item for item, result in results if result.get("electronic") and item.is_online}
+        """A withdrawn item still counts, because its certificates remain evidence. Copies of a template share their
+        kind of result, which ends with the region of the first one: that one stays the issuer."""
+        issuers = [
+            (item.description["result"]["code"], item)
+            for item in reversed(self._items.values())
+            if item.description.get("result", {}).get("electronic") and (item.is_online or item.is_withdrawn)
+        ]
+        return dict(sorted(issuers, key=lambda each: (each[1].is_online, each[0].endswith(f"-{each[1].region}"))))
+
+    def successor_of(self, item: ServiceItem) -> ServiceItem | None:
+        """Return the item that people use instead of a withdrawn one. If its successor was withdrawn as well, this is
+        the successor of that one."""
+        seen = {item.code}
+        while (code := item.description.get(WITHDRAWN, {}).get("successor")) in self and code not in seen:
+            seen.add(code)
+            if not (item := self.get(code)).is_withdrawn:
+                return item
+        return None
+
+    def is_withdrawn(self, code: str) -> bool:
+        return code in self and self.get(code).is_withdrawn
 
     def bundle_of(self, item: ServiceItem) -> dict[str, Any] | None:
         """Return the joint item that has this item as a part, if there is one."""
@@ -365,8 +398,8 @@ class Catalogue:
 
     @cached_property
     def _listed(self) -> list[ServiceItem]:
-        """All items: first those that can be filed online, then by code."""
-        return sorted(self._items.values(), key=lambda item: (not item.is_online, item.code))
+        """The items that people find: first those that can be filed online, then by code."""
+        return sorted(self._public, key=lambda item: (not item.is_online, item.code))
 
     @cached_property
     def offered(self) -> list[ServiceItem]:
@@ -376,12 +409,22 @@ class Catalogue:
     @cached_property
     def index(self) -> Index:
         """The search index. It is built when the catalogue is loaded, because that takes longer than any search."""
-        return Index([*(item.entry for item in self._items.values()), *map(entry_of_referral, self.referrals)])
+        return Index([*(item.entry for item in self._public), *map(entry_of_referral, self.referrals)])
+
+    def search_withdrawn(self, q: str) -> list[ServiceItem]:
+        """Return the withdrawn items that match, for people who look for cases by the name of their item."""
+        items, index = self._withdrawn
+        return [items[position] for position in index.search(q).positions] if index else []
+
+    @cached_property
+    def _withdrawn(self) -> tuple[list[ServiceItem], Index | None]:
+        items = [item for item in self._items.values() if item.is_withdrawn]
+        return items, Index([item.entry for item in items]) if items else None
 
     def search(self, q: str | None) -> Search:
         if not (q and q.strip()):
             return Search(list(self._listed))
-        items, found = self.all(), self.index.search(q)
+        items, found = self._public, self.index.search(q)
         referrals = [
             self.referrals[position - len(items)]
             for position in takewhile(lambda at: at >= len(items), found.positions)

@@ -6,7 +6,7 @@ import hashlib
 import json
 import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
@@ -35,6 +35,8 @@ class Published:
     new: int
     changed: int
     unchanged: int
+    codes: Sequence[str] = field(default=(), compare=False)
+    """The items that have a new version."""
 
 
 def publish_files(
@@ -90,7 +92,7 @@ def check_before(database: Database, new_versions_of: NewVersionsOf, description
 def new_versions_of_files(
     descriptions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]
 ) -> list[dict[str, Any]]:
-    errors = [_reused(each) for each in descriptions if is_reused(each, current)]
+    errors = [_reused(each, current) for each in descriptions if is_reused(each, current)]
     errors += [_behind_import(each, current) for each in descriptions if _is_behind_import(each, current)]
     if errors:
         raise BrokenCatalogue(errors)
@@ -132,7 +134,7 @@ def seed(
     new_versions = [each for each in descriptions if is_newer(each, current)]
     for each in descriptions:
         if each["code"] not in own and is_reused(each, current):
-            log.error("a service item was not published: %s", _reused(each))
+            log.error("a service item was not published: %s", _reused(each, current))
     for each in new_versions:
         if each["code"] in own:
             log.warning("the item %s has a new shipped version, but the city's own one stays", each["code"])
@@ -177,7 +179,13 @@ def digest(description: Mapping[str, Any]) -> bytes:
     ).digest()
 
 
-def _reused(description: dict[str, Any]) -> ItemError:
+def withdrawn_error(code: str, current: Mapping[str, PublishedVersion]) -> ItemError:
+    return error_messages.item_error(code, "$.version", "withdrawn", version=current[code].version + 1)
+
+
+def _reused(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> ItemError:
+    if current[description["code"]].is_withdrawn:
+        return withdrawn_error(description["code"], current)
     return error_messages.item_error(description["code"], "$.version", "reused", version=description["version"])
 
 
@@ -205,7 +213,7 @@ def _publish(
         store.add_versions(session, [(each, digest(each)) for each in new_versions], origin, at)
         store.increment_revision(session)
     changed = sum(each["code"] in current for each in new_versions)
-    return Published(new=len(new_versions) - changed, changed=changed, unchanged=unchanged)
+    return Published(len(new_versions) - changed, changed, unchanged, [each["code"] for each in new_versions])
 
 
 def _others(

@@ -11,13 +11,15 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.result_fields import granted_in
 
 _REVISION = text("SELECT revision FROM catalogue_revision")
 _LOCK = text("SELECT revision FROM catalogue_revision FOR UPDATE")
 _INCREMENT = text("UPDATE catalogue_revision SET revision = revision + 1 RETURNING revision")
 _PUBLISHED_VERSIONS = text(
-    "SELECT code, version, v.origin, v.digest FROM published_items JOIN item_versions v USING (code, version)"
+    "SELECT code, version, v.origin, v.digest, v.origin = 'file' AND v.content -> 'withdrawn' IS NOT NULL"
+    " FROM published_items JOIN item_versions v USING (code, version)"
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
 _HAS_SHIPPED = text("SELECT EXISTS (SELECT FROM item_versions WHERE origin = 'shipped')")
@@ -26,6 +28,10 @@ _CONTENTS = text(
     " JOIN jsonb_to_recordset(CAST(:wanted AS jsonb)) AS wanted(code text, version integer) USING (code, version)"
 )
 _VERSION = text("SELECT content FROM item_versions WHERE code = :code AND version = :version")
+_LAST_OPEN = text(
+    "SELECT content, origin FROM item_versions WHERE code = :code AND content -> 'withdrawn' IS NULL"
+    " ORDER BY version DESC LIMIT 1"
+)
 _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
@@ -54,6 +60,7 @@ class PublishedVersion:
     version: int
     origin: str
     digest: bytes
+    is_withdrawn: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,8 +92,8 @@ def increment_revision(session: Session) -> int:
 
 def load_published_versions(session: Session) -> dict[str, PublishedVersion]:
     return {
-        code: PublishedVersion(version, origin, bytes(digest))
-        for code, version, origin, digest in session.execute(_PUBLISHED_VERSIONS)
+        code: PublishedVersion(version, origin, bytes(digest), is_withdrawn)
+        for code, version, origin, digest, is_withdrawn in session.execute(_PUBLISHED_VERSIONS)
     }
 
 
@@ -112,6 +119,12 @@ def load_version(session: Session, code: str, version: int) -> dict[str, Any] | 
     return None if content is None else _loaded(content)
 
 
+def load_last_open(session: Session, code: str) -> tuple[dict[str, Any], str]:
+    """Return the content and the origin of an item's last version before it was withdrawn."""
+    content, origin = session.execute(_LAST_OPEN, {"code": code}).one()
+    return _loaded(content), origin
+
+
 def add_versions(session: Session, rows: Sequence[tuple[dict[str, Any], bytes]], origin: str, at: datetime) -> None:
     """Save new versions with their digests, and publish them."""
     for begin in range(0, len(rows), _BATCH_SIZE):
@@ -121,7 +134,13 @@ def add_versions(session: Session, rows: Sequence[tuple[dict[str, Any], bytes]],
 
 
 def _stored(content: dict[str, Any]) -> dict[str, Any]:
-    """Return the content with a list of its granted fields, because `jsonb` does not keep the order of keys."""
+    """Return the content with a list of its granted fields, because `jsonb` does not keep the order of keys.
+
+    A withdrawn joint item hides its parts, because release 0.4 publishes nothing while an item has a closed part.
+    """
+    if WITHDRAWN in content and "parts" in content:
+        rest = {name: value for name, value in content.items() if name != "parts"}
+        return rest | {WITHDRAWN: content[WITHDRAWN] | {"parts": content["parts"]}}
     names = list(granted_in(content))
     if len(names) < 2:
         return content
@@ -130,6 +149,8 @@ def _stored(content: dict[str, Any]) -> dict[str, Any]:
 
 def _loaded(content: dict[str, Any]) -> dict[str, Any]:
     """Undo `_stored`. Versions that release 0.4 has published have no such list, and stay in the database's order."""
+    if "parts" in content.get(WITHDRAWN, ()):
+        content["parts"] = content[WITHDRAWN].pop("parts")
     granted = content.get("result", {}).get("granted", {})
     if _ORDER in granted:
         granted["properties"] = {name: granted["properties"][name] for name in granted.pop(_ORDER)}

@@ -40,7 +40,7 @@ def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, held: Sequence[
         "otherwise": unmet.otherwise,
         "field": unmet.field,
         "starts": unmet.starts.isoformat() if unmet.starts else None,
-        "item": {"code": issuer.code, "name": issuer.name} if issuer else None,
+        "item": {"code": issuer.code, "name": issuer.name} if issuer and issuer.is_online else None,
         "certificate": {
             "number": newest.document_number,
             "case": newest.number,

@@ -16,7 +16,7 @@ from chassis.messaging import outbox
 from contracts import access
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
-from contracts.events import DraftExpired, DraftExpiring
+from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
 from services.cases import access_log, draft_access, validation
 from services.cases.application_payload import Application
 from services.cases.catalogue.applicant_facts import SOURCES
@@ -231,12 +231,21 @@ def check_expiry(tx: Transaction, due: Due) -> None:
         return
     if tx.now >= draft.expires_at:
         _delete(tx.session, draft.id, draft.applicant)
-        _notify(tx.session, draft, DraftExpired)
+        _notify(tx, draft, DraftExpired)
     elif tx.now >= draft.expires_at - REMINDED_BEFORE:
-        _notify(tx.session, draft, DraftExpiring)
+        _notify(tx, draft, DraftExpiring)
         _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at)
     else:
         _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+
+
+def notify_of_withdrawal(session: Session, item: str, successor: str | None, now: datetime) -> int:
+    """Notify each person who has drafts of a withdrawn item once, and return how many they are."""
+    owners = [each for each in store.list_owners(session, item, now) if not roles.is_filer(each[0])]
+    for applicant, draft in owners:
+        notice = DraftItemWithdrawn(str(uuid.uuid4()), draft, item, applicant, successor or "-")
+        outbox.add(session, notice, sequence=1, actor=SYSTEM)
+    return len(owners)
 
 
 def schedule_expiry_after_merge(session: Session, draft_id: str, applicant: str, expires_at: datetime) -> None:
@@ -250,12 +259,13 @@ def _delete(session: Session, draft_id: str, applicant: str, item: str | None = 
     store.delete(session, draft_id, applicant, item)
 
 
-def _notify(session: Session, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
-    """Notify the person about their draft. A partner is no person, and has no inbox."""
-    if roles.is_filer(draft.applicant):
+def _notify(tx: Transaction, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
+    """Notify the person about their draft. A partner is no person, and has no inbox. Both messages invite to apply, so
+    there are none about a withdrawn item."""
+    if roles.is_filer(draft.applicant) or tx.catalogue.is_withdrawn(draft.item):
         return
     notice = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
-    outbox.add(session, notice, sequence=1, actor=SYSTEM)
+    outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)
 
 
 def _schedule_expiry_check(session: Session, draft_id: str, applicant: str, at: datetime) -> None:

@@ -76,6 +76,10 @@ _LIST_WHOLE = text(
     f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant"  # noqa: S608
     " ORDER BY updated_at DESC, id LIMIT :most"
 )
+_LIST_OWNERS = text(
+    "SELECT DISTINCT ON (applicant) applicant, CAST(id AS text) FROM drafts WHERE item = :item AND expires_at > :now"
+    " ORDER BY applicant, id"
+)
 _DELETE_ALL = text("DELETE FROM drafts WHERE applicant = :applicant")
 
 
@@ -109,6 +113,11 @@ def list_whole(session: Session, cipher: DataCipher, applicant: str, limit: int)
     """List the person's drafts with their answers, the last changed first."""
     rows = session.execute(_LIST_WHOLE, {"applicant": applicant, "most": limit})
     return [draft for row in rows if (draft := _from_row(row, cipher)) is not None]
+
+
+def list_owners(session: Session, item: str, now: datetime) -> list[tuple[str, str]]:
+    """List everybody who has drafts of an item, each with the id of one of them."""
+    return [(applicant, draft) for applicant, draft in session.execute(_LIST_OWNERS, {"item": item, "now": now})]
 
 
 def delete_all(session: Session, applicant: str) -> None:

@@ -152,7 +152,8 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
     if _NUMBER_BEGINS.fullmatch(digits):
         whole = len(digits) == 18
         return SearchMatches(numbers=(*theirs, digits) if whole else theirs, prefix="" if whole else digits)
-    items = tuple(item.code for item in tx.catalogue.search(list_filters.q).items[:MAX_ITEMS])
+    named = (tx.catalogue.search(list_filters.q).items, tx.catalogue.search_withdrawn(list_filters.q))
+    items = tuple(item.code for found in named for item in found[:MAX_ITEMS])
     words = tokenize(list_filters.q) if with_notes else []
     noted = store.find_noted(tx.session, words, scope.department) if words else ()
     return SearchMatches(items, (*theirs, *noted))

@@ -60,7 +60,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
         *_results(here, found["ready"]),
         *_awaited(here, found["awaited"]),
         *_under_way(here, found["under_way"]),
-        *({**each, "next": GO_ON} for each in begun(tx, found)),
+        *({**each, "next": GO_ON} for each in begun(tx, found) if not each.get("is_withdrawn")),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))

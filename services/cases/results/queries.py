@@ -98,7 +98,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
     case, result, content = require_result(tx, number)
     access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
-    return result_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item)) | {
+    return _view(tx, result, content, filing_day(tx.now)) | {
         "rare_characters": content.rare_characters,
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,
@@ -138,7 +138,8 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
 
 def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
     item = tx.item(result.item, result.item_version)
-    return result_view(result, content, item, day, issuer_in(tx, result, item))
+    view = result_view(result, content, item, day, issuer_in(tx, result, item))
+    return view | {"renewable_from": None, "may_renew": False} if tx.catalogue.is_withdrawn(result.item) else view
 
 
 def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:

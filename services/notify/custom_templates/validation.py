@@ -14,7 +14,7 @@ from jinja2 import TemplateSyntaxError, meta, nodes
 
 from contracts.errors import Fault, InvalidInput
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS
+from services.notify.preferences.topics import APPOINTMENT_NEAR, ITEM_WITHDRAWN, OF_APPOINTMENTS
 from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
@@ -57,6 +57,8 @@ def fields_of(event: str) -> tuple[str, ...]:
         return OF_AN_ACCOUNT
     if event.startswith("rectification.escalated"):
         return OF_AN_OVERDUE_RATING
+    if event == ITEM_WITHDRAWN:
+        return (*OF_A_DRAFT, "successor")
     if event.startswith("draft.") or event == APPLY_NOW:
         return OF_A_DRAFT
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE

@@ -105,7 +105,8 @@ OF_ITEMS: Final = {"reminder.apply-now": ACTION}
 REQUESTS: Final = ("case.correction-requested", "case.provisionally-accepted", "reminder.answer-due")
 """Events that ask an applicant for something by a certain day. An applicant who misses that day has to apply again."""
 
-OF_DRAFTS: Final = {"draft.expiring": ACTION, "draft.expired": DRAFTS}
+ITEM_WITHDRAWN: Final = "draft.item-withdrawn"
+OF_DRAFTS: Final = {"draft.expiring": ACTION, "draft.expired": DRAFTS, ITEM_WITHDRAWN: ACTION}
 
 OF_RATINGS: Final = {
     "rectification.answered": RATING,

@@ -233,6 +233,8 @@ class Notifications:
 
     async def _topic(self, claim: Claim) -> Topic:
         topic = Topic(claim.event, claim.number, claim.item, claim.department)
+        if topic.successor:
+            topic = replace(topic, successor_names=await self._names.get(topic.successor) or {})
         case_state = None
         if claim.number and topic.is_of_case:
             case_state = await self._case_states.get(claim.number)

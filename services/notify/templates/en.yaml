@@ -323,6 +323,19 @@ events:
 
       To keep the draft, open it from "My applications". Then save it or submit it. If you have applied for the same thing since, you do not need the draft.
 
+  draft.item-withdrawn:
+    subject: "This service has closed, and you cannot submit your draft: {{ item }}"
+    body: |
+      We no longer offer "{{ item }}" here, so you cannot submit your draft. We continue with applications that you have already submitted.
+
+      {% if successor %}
+      If you still need the service, please apply for "{{ successor }}" instead.
+      {% else %}
+      If you still need the service, please ask at a service hall.
+      {% endif %}
+
+      We delete the draft when it expires. You do not need to do anything about it.
+
   draft.expired:
     subject: "Your draft has been deleted: {{ item }}"
     body: |

@@ -2,8 +2,9 @@
 Also its commands."""
 
 import copy
+import json
 import uuid
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -11,15 +12,24 @@ import yaml
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
+from chassis.db import change_log
+from chassis.db.job_scheduler import Due
 from contracts.actors import Actor
+from contracts.city import empty_directory
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemNotOnline, ServiceUnavailable
 from services.cases import commands, queries
 from services.cases.application_payload import Application
-from services.cases.catalogue import cache, publishing, store, yaml_loader
+from services.cases.catalogue import cache, home_page, publishing, store, withdrawal, yaml_loader
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.errors import BrokenCatalogue
-from tests.support.cases.transactions import transaction
+from services.cases.city import store as city_store
+from services.cases.drafts import commands as draft_commands
+from services.cases.drafts import queries as draft_queries
+from services.cases.lists import queries as list_queries
+from services.cases.reminders import commands as reminders
+from services.cases.results import queries as result_queries
+from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.official_lists import as_csv, rows
 from tests.support.servers.command_line import call_command
 from tests.variants import long
@@ -441,3 +451,141 @@ def test_granted_fields_keep_the_order_of_the_file(cases_database):
         for loaded in (store.load_version(session, *version), *store.load_versions(session, [version])):
             assert list(loaded["result"]["granted"]["properties"]) == names
             assert loaded == item
+
+
+@pytest.fixture
+def hangzhou(monkeypatch):
+    """The commands read a declared directory. Its versions cannot be deleted, so it is not stored."""
+    names = {"gaj": "公安局", "ybj": "医保局", "mzj": "民政局"}
+    directory = empty_directory() | {
+        "regions": [{"code": "330106", "name": {"zh-Hans": "西湖区"}}],
+        "departments": [{"code": code, "name": {"zh-Hans": name}} for code, name in names.items()],
+    }
+    monkeypatch.setattr(city_store, "load_newest", lambda _: city_store.Version(1, directory, is_declared=True))
+
+
+def loaded(database):
+    with database.transaction() as session:
+        return cache.load(session)
+
+
+def changes_of(database, code):
+    with database.transaction() as session:
+        return [row.what for row in change_log.list_since(session, NOW.replace(year=2000)) if row.name == code]
+
+
+def notices(database, citizen):
+    statement = text(
+        "SELECT body FROM outbox WHERE body LIKE :account AND routing_key ~ '^(draft|reminder)' ORDER BY id"
+    )
+    with database.transaction() as session:
+        bodies = session.execute(statement, {"account": f"%{citizen.subject}%"}).scalars()
+        return [(event["type"], event["data"].get("successor")) for event in map(json.loads, bodies)]
+
+
+@pytest.mark.usefixtures("hangzhou")
+def test_a_joint_template_is_copied_once_with_its_parts(cases_database, run, tmp_path):
+    command = ("copy", "birth", "--department", "民政局", "--region", "西湖区", "--part", "newborn-social-card=mzj")
+    code, _, errors = run("copy", "birth", "--department", "名政局", "--region", "西湖区")
+    assert (code, "did you mean 民政局" in errors) == (2, True)
+    code, printed, errors = run(*command)
+    assert code == 0, errors
+    assert "check fee: 每年400元" in printed
+    catalogue = loaded(cases_database)
+    parts = [catalogue.get(part.item) for part in catalogue.get("birth-330106").parts]
+    assert [(part.department, part.region) for part in parts] == [(each, "330106") for each in ("gaj", "ybj", "mzj")]
+    assert run(*command)[1].endswith("published before, and unchanged\n")
+    assert changes_of(cases_database, "birth-330106") == ["copied from birth"]
+    assert run(*command, "--output", tmp_path)[0] == 0
+    assert run("publish", tmp_path / "birth-330106.yaml") == (0, "0 new, 1 changed, 0 unchanged\n", "")
+
+    code, _, errors = run("withdraw", parts[0].code)
+    assert (code, "it is a part of birth-330106" in errors) == (2, True)
+    assert run("withdraw", "birth-330106", parts[0].code)[0] == 0
+    assert loaded(cases_database).get("birth-330106").is_joint
+    assert "name it as well" in run("restore", "birth-330106")[2]
+
+
+def test_a_withdrawn_item_is_not_found_or_filed_and_its_cases_go_on(cases_database, run, publish, item):
+    item["name"] = dict.fromkeys(item["name"], "养犬登记")
+    item["result"] |= {
+        "code": item["code"],
+        "valid_months": 1,
+        "renewable_days_before_end": 60,
+        "fields": ["full_name"],
+    }
+    publish(item)
+    code, before = item["code"], loaded(cases_database)
+    citizen = Actor(subject=str(uuid.uuid4()), client="web", channel="web", acr=3)
+    officer = Actor(subject="dan", client="web", roles=("officer",), department=item["department"])
+    application, drafts = Application(code, item["example"]), [str(uuid.uuid4()) for _ in range(2)]
+    with opened(cases_database, actor=citizen, catalogue=before) as tx:
+        number = commands.submit_case(tx, commands.prepare_filing(before, citizen, application))["number"]
+        for draft in drafts:
+            draft_commands.save_draft(tx, draft, code, {}, 0)
+    assert "did you mean sole-trader" in run("withdraw", code, "--successor", "sole-tradr")[2]
+    for successor in ("residence-permit", "sole-trader", "sole-trader"):
+        assert run("withdraw", code, "--successor", successor)[0] == 0
+
+    after = loaded(cases_database)
+    assert code not in [each.code for each in (*after.search(None).items, *after.search("养犬登记").items)]
+    assert code not in str(home_page.guide(after, [code]))
+    assert withdrawal.withdrawal_view(after, after.get(code))["withdrawn"]["successor"]["item"] == "sole-trader"
+    assert after.issuer_of(code).code == code
+    with pytest.raises(ItemNotOnline):
+        commands.prepare_filing(after, citizen, application)
+    with opened(cases_database, actor=officer, catalogue=after) as tx:
+        for action in ("accept", "approve"):
+            commands.act_on_case(tx, number, action)
+        assert [each["number"] for each in list_queries.list_cases(tx, None, None, {"q": "养犬登记"})["items"]] == [
+            number
+        ]
+    with opened(cases_database, actor=citizen, catalogue=after) as tx:
+        assert draft_queries.get_draft(tx, drafts[0])["draft"]["is_withdrawn"]
+        assert not result_queries.get_result(tx, number)["may_renew"]
+        reminders.remind_of_renewal(tx, Due(number, tx.now, {}))
+        reminders.remind_to_apply(tx, Due("", tx.now + timedelta(days=2), {"applicant": citizen.subject, "item": code}))
+    assert notices(cases_database, citizen) == [("draft.item-withdrawn", "residence-permit")]
+
+    assert run("restore", code)[:2] == (0, f"{code}: published again\n")
+    with opened(cases_database, actor=citizen, catalogue=loaded(cases_database)) as tx:
+        assert not draft_queries.get_draft(tx, drafts[0])["draft"]["is_outdated"]
+        assert result_queries.get_result(tx, number)["may_renew"]
+    assert events_of(cases_database, code) == []
+    assert changes_of(cases_database, code)[1:] == ["withdrawn, successor sole-trader", "restored"]
+
+
+def test_only_a_newer_file_revives_a_withdrawn_item(cases_database, run, publish, item):
+    official, listed = own_rows(2)
+    item["official_code"] = official["item_code"]
+    run("import", as_csv([official, listed]))
+    with cases_database.transaction() as session:
+        publishing.seed(session, [item], NOW)
+        assert item["code"] in withdrawal.list_shipped(session)
+        withdrawal.withdraw(session, [item["code"], listed["item_code"]], None, NOW)
+        publishing.seed(session, [item | {"version": 9}], NOW)
+    assert run("import", as_csv([official, listed]))[1].endswith("0 with a form here, 2 withdrawn\n")
+    assert not {item["code"], official["item_code"], listed["item_code"]} & {
+        each.code for each in loaded(cases_database).search(None).items
+    }
+    with pytest.raises(BrokenCatalogue, match="withdrawn; to publish it again, use version 3"):
+        publish(item | {"version": 2})
+    publish(item | {"version": 3})
+    assert loaded(cases_database).get(item["code"]).is_online
+    assert events_of(cases_database, item["code"]) == []
+
+
+def test_an_import_finds_departments_in_the_directory_and_keeps_item_codes(cases_database, run, request):
+    number = str(uuid.uuid4().int)[:12]
+    known, new = (row | {"region": "330106"} for row in own_rows(2))
+    known |= {"item_code": number, "department": "区民政局"}
+    run("import", as_csv([known]))
+    request.getfixturevalue("hangzhou")
+    _, printed, warnings = run(
+        "import", as_csv([known | {"item_code": f"00{number}"}, new | {"department": "区林业局"}])
+    )
+    assert printed.startswith("1 new, 1 changed")
+    assert loaded(cases_database).get(number).department == "mzj"
+    assert [line.partition(" in 1 rows")[0] for line in warnings.splitlines()] == [
+        "warning: new department 林业局 (forestry)"
+    ]

@@ -28,6 +28,7 @@ from contracts.events import (
     CaseSubmitted,
     CaseSuspended,
     DraftExpiring,
+    DraftItemWithdrawn,
     Event,
     RatingInvited,
 )
@@ -319,3 +320,18 @@ def test_draft_notice_is_deduplicated_and_leaves_no_cursor(notify_database: Data
     cursor = text("SELECT count(*) FROM inbox_cursor WHERE subject = :subject")
     with notify_database.transaction() as session:
         assert session.execute(cursor, {"subject": notice.subject}).scalar_one() == 0
+
+
+def test_the_notice_of_a_withdrawal_names_the_successor(notify_database: Database, wang: Actor) -> None:
+    with notify_database.transaction() as session:
+        for successor in ("-", "new"):
+            notice = envelope(DraftItemWithdrawn(str(uuid.uuid4()), "d-1", "old", wang.subject, successor))
+            inbox_of_events.receive(session, notice, commands.notify_of_draft)
+        page = queries.list_inbox(session, wang.subject, None, 20)
+    shown = {
+        each["page"]: each for each in queries.present_inbox(page, lambda item: {"en": f"{item} card"}, "")["items"]
+    }
+    assert 'no longer offer "old card"' in shown["/items/new"]["body"]["en"]
+    assert 'apply for "new card" instead' in shown["/items/new"]["body"]["en"]
+    assert "ask at a service hall" in shown["/items/old"]["body"]["en"]
+    assert shown["/items/new"]["number"] is None

@@ -161,7 +161,8 @@ def test_mail_to_operators_names_the_department_and_links_to_staff(event: str, l
 def test_a_mail_about_a_draft_leads_to_where_drafts_are(event: str, locale: str) -> None:
     text = render_mail(Topic(event, None, "elderly-card"), locale, NAMES, BASE_URL, "Wang")
     assert NAMES[locale] in text.subject
-    assert "\nhttps://hall.example/cases\n" in text.body
+    page = "items/elderly-card" if event == topics.ITEM_WITHDRAWN else "cases"
+    assert f"\nhttps://hall.example/{page}\n" in text.body
     assert "None" not in text.subject + text.body
 
 

@@ -8,7 +8,7 @@ people find it by search and see its department, but cannot file a case for it h
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any, Final
@@ -79,29 +79,39 @@ class ReadList:
     """The result of reading a list.
 
     `items` have no version yet. `known` is the number of rows whose item is already described in full here.
-    `skipped` are the lines that are no rows of the list, each with the reason.
+    `skipped` are the lines that are no rows of the list, each with the reason. `withdrawn` is the number of rows whose
+    item is withdrawn.
     """
 
     items: list[dict[str, Any]]
     lines: dict[str, int]
     known: int
     skipped: list[tuple[int, str]] = field(default_factory=list)
+    withdrawn: int = 0
 
     def rows_of(self, errors: list[ItemError]) -> list[tuple[int, str]]:
         """Return the errors as (line of the list, text), sorted by the line that each item was read from."""
         return sorted((self.lines.get(error.item, 0), f"{error.json_path}: {error.reason}") for error in errors)
 
 
-def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str, Owner] | None = None) -> ReadList:
+def read_list(
+    content: bytes,
+    own_codes: Collection[str],
+    imported: Mapping[str, Owner] | None = None,
+    withdrawn: Collection[str] = (),
+    find_department: Callable[[str], tuple[str, dict[str, str]]] = department_of,
+) -> ReadList:
     """Read an official list of service items. Raise `BrokenList` if it has errors.
 
     `own_codes` are the official codes of items that are described in full here. `imported` has the owner of each item
-    from earlier lists, by its code.
+    from earlier lists, by its code. Rows with one of the `withdrawn` codes give no item. `find_department` returns the
+    code and the name of a department by its name in the list.
     """
     lines: dict[str, int] = {}
     items: list[dict[str, Any]] = []
     errors: list[tuple[int, str]] = []
     known = 0
+    departments: dict[str, str] = {}
     last: dict[str, str] | None = None
     skipped: list[tuple[int, str]] = []
     for line, row in _rows(content, skipped):
@@ -117,20 +127,29 @@ def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str,
         if code in own_codes:
             known += 1
         else:
-            items.append(_item(row))
+            items.append(_item(row, *find_department(folded(row["department"]))))
+            departments[code] = folded(row["department"])
     if errors:
         raise BrokenList(errors)
-    _keep_stored_codes(items, lines, imported or {})
-    return ReadList(items, lines, known, skipped)
+    _keep_stored_codes(items, lines, imported or {}, departments)
+    listed = [item for item in items if item["code"] not in withdrawn]
+    return ReadList(listed, lines, known, skipped, len(items) - len(listed))
 
 
-def _keep_stored_codes(items: list[dict[str, Any]], lines: dict[str, int], imported: Mapping[str, Owner]) -> None:
-    """Give an item the code under which it was imported before, if only one of the two lists had its leading zeros."""
+def _keep_stored_codes(
+    items: list[dict[str, Any]], lines: dict[str, int], imported: Mapping[str, Owner], departments: Mapping[str, str]
+) -> None:
+    """Give an item the code under which it was imported before, if only one of the two lists had its leading zeros.
+
+    `departments` has the list's name for the department of each item. Before the directory had it, its code was made
+    from this name.
+    """
     missing = {(bare_number(code), owner): code for code, owner in imported.items() if code not in lines}
     for item in items if missing else ():
         code, bare = item["code"], bare_number(item["code"])
         if bare and code not in imported:
-            stored = missing.get((bare, (item["department"], item["region"])), "")
+            owners = (item["department"], department_of(departments[code])[0])
+            stored = next(filter(None, (missing.get((bare, (each, item["region"]))) for each in owners)), "")
             if stored == bare or (stored.isdigit() and code.isdigit()):
                 del missing[bare, imported[stored]]
                 item["code"], lines[stored] = stored, lines[code]
@@ -296,9 +315,12 @@ def _kind(text: str) -> str | None:
     return next((kind for name, kind in KINDS.items() if word(name) == word(text)), None)
 
 
-def _item(row: Mapping[str, str]) -> dict[str, Any]:
+def level_of(region: str) -> str:
+    return next((level for zeros, level in _LEVELS if region.ljust(12, "0").endswith(zeros)), "village")
+
+
+def _item(row: Mapping[str, str], department: str, department_name: dict[str, str]) -> dict[str, Any]:
     region = row["region"].ljust(12, "0")
-    department, department_name = department_of(folded(row["department"]))
     item: dict[str, Any] = {
         "code": row["item_code"],
         "online": False,
@@ -307,7 +329,7 @@ def _item(row: Mapping[str, str]) -> dict[str, Any]:
         "department": department,
         "department_name": department_name,
         "region": region.removesuffix("000000"),
-        "level": next((level for zeros, level in _LEVELS if region.endswith(zeros)), "village"),
+        "level": level_of(region),
         "audience": "any",
     }
     main_item = folded(row["main_item"])

@@ -28,6 +28,22 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "匯入的清單中已有此事項，請使用第 {version} 版或更高的版本號",
         "an imported list has this item already; use version {version} or a higher one",
     ),
+    "withdrawn": (
+        "此事项已下线。要重新发布，请使用第 {version} 版或更高的版本号，或者执行 onehall catalogue restore",
+        "此事項已下線。要重新發佈，請使用第 {version} 版或更高的版本號，或者執行 onehall catalogue restore",
+        "it is withdrawn; to publish it again, use version {version} or a higher one, or `onehall catalogue restore`",
+    ),
+    "directory-unknown": ("机构目录中没有 {entry}", "機構目錄中沒有 {entry}", "the directory has no {entry}"),
+    "directory-near": (
+        "机构目录中没有 {entry}，是不是 {near}（{name}）？",
+        "機構目錄中沒有 {entry}，是不是 {near}（{name}）？",
+        "the directory has no {entry}; did you mean {near} ({name})?",
+    ),
+    "directory-closed": (
+        "{entry} 在机构目录中已停用",
+        "{entry} 在機構目錄中已停用",
+        "{entry} is closed in the directory",
+    ),
     "taken": (
         "本平台已有以此编码详细编写的事项",
         "本平台已有以此編碼詳細編寫的事項",

@@ -9,6 +9,7 @@ import pytest
 from contracts.errors import (
     DraftChanged,
     InvalidInput,
+    ItemNotOnline,
     ItemVersionOutdated,
     NotFound,
     TooManyDrafts,
@@ -357,3 +358,20 @@ def test_an_older_form_over_the_api_is_a_conflict_that_names_the_version() -> No
     filing = {"item": "residence-permit", "form": {}, "item_version": 1}
     response = make_gateway_client(rpc).post("/api/v1/cases", json=filing, headers=bearer())
     assert (response.status_code, response.json()["item_version"]) == (409, 2)
+
+
+@pytest.mark.parametrize(
+    "path", ["/items/residence-permit", "/items/residence-permit/apply", f"/drafts/{KEY}", QUESTIONS]
+)
+def test_the_pages_of_a_withdrawn_item_lead_to_its_successor(path: str) -> None:
+    successor = {"item": "permit-330106", "item_name": {"en": "New permit"}}
+    answers = {
+        "cases.get_item": VERSIONED | {"online": False, "withdrawn": {"successor": successor}},
+        "cases.get_start": ItemNotOnline("residence-permit"),
+        "identity.get_known_facts": {},
+    }
+    _, gateway = signed_in(answers, FakeDraft(VERSIONED, FORM, is_withdrawn=True))
+    page = gateway.get(path, headers=EN).text
+    assert "This service has closed" in page
+    assert 'href="/items/permit-330106"' in page
+    assert (f'href="/drafts/{KEY}/delete"' in page) == path.startswith("/drafts")

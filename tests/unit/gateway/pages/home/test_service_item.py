@@ -83,6 +83,7 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         "fetched",
         "declaration",
         "part_of",
+        "withdrawn",
     }
     documents = schema["documents"]["items"]["properties"]
     assert {*described["ItemDocument"]["properties"]} == {*documents, "items", "is_past", "is_printed"}
