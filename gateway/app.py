@@ -22,6 +22,7 @@ from gateway.api.documents.resumable_uploads import TusVersionMiddleware
 from gateway.auth.external_login_client import ExternalLoginClient
 from gateway.auth.sessions import CookieCipher, Cookies, Visits, WebSessions
 from gateway.auth.tokens import Tokens
+from gateway.branding.pictures import SitePictures
 from gateway.cache import TimedCache
 from gateway.catalogue_cache import Items
 from gateway.files import temp_dirs
@@ -164,6 +165,8 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.work_counts = TimedCache[dict[str, int]](COUNTS_SECONDS, 1_000)
     app.state.published = TimedCache[dict[str, Any]](oauth_endpoints.TTL_SECONDS, 4)
     app.state.place_picture = HomePicture.read(settings.place_picture) if settings.place_picture else None
+    app.state.branding = None
+    app.state.site_pictures = SitePictures(rpc)
     app.state.zone = ZoneInfo(settings.time_zone)
 
 

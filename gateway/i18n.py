@@ -16,8 +16,12 @@ from babel.core import get_global
 from babel.dates import format_date, format_skeleton, format_time, get_timezone_location
 from babel.messages.pofile import read_po
 
+from gateway import city
+
 DEFAULT = "zh-Hans"
 LANGUAGES = {"zh-Hans": "简体中文", "zh-Hant": "繁體中文", "en": "English"}
+SITE_NAME = "site.name"
+"""The key of the platform's name. It is the only text that operators can change."""
 MAX_HEADER_LENGTH = 200
 """How many characters of the header `Accept-Language` are read. No browser lists so many languages that it needs
 more."""
@@ -108,11 +112,18 @@ class Catalogue:
         return messages
 
     def __call__(self, key: str, **values: Any) -> str:
+        if key == SITE_NAME and self.own_site_name:
+            return self.own_site_name
         message = self._messages[key]
         return message.format(**values) if values else message
 
     def __contains__(self, key: str) -> bool:
         return key in self._messages
+
+    @property
+    def own_site_name(self) -> str:
+        """The name that operators have given the platform. It is empty if they have not."""
+        return self.pick(city.current().site.get("name"))
 
     @property
     def keys(self) -> frozenset[str]:

@@ -16,6 +16,7 @@ from gateway.home_picture import HomePicture
 from gateway.i18n import LANGUAGES
 
 _DEMO_SECRET = "onehall-demo-secret"  # noqa: S105 the demo client's, refused in production below
+DEFAULT_PHONE = "12345"
 
 
 def text_of(value: str) -> dict[str, str] | str:
@@ -132,7 +133,7 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         ),
     )
     phone: str = Field(
-        default="12345",
+        default=DEFAULT_PHONE,
         max_length=40,
         description="the number that people call with questions, at the foot of every page",
     )

@@ -2,7 +2,7 @@
 #import "long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
-#let teal = rgb("#0b5d63")
+#let brand = rgb(said.colour)
 #let quiet = rgb("#484949")
 #let margin = (x: 24mm, top: 26mm, bottom: 30mm)
 
@@ -20,13 +20,13 @@
 #set page(
   paper: "a4",
   margin: margin,
-  background: pdf.artifact(place(center + horizon, rect(width: 100% - 20mm, height: 100% - 20mm, stroke: 1.2pt + teal, inset: 1.4mm, rect(width: 100%, height: 100%, stroke: 0.4pt + teal)))),
+  background: pdf.artifact(place(center + horizon, rect(width: 100% - 20mm, height: 100% - 20mm, stroke: 1.2pt + brand, inset: 1.4mm, rect(width: 100%, height: 100%, stroke: 0.4pt + brand)))),
   header: context if counter(page).get().first() > 1 {
     text(size: 9pt, fill: quiet)[#said.title #h(1fr) #said.number-label #said.number]
   },
-  footer: context align(center, text(size: 8pt, fill: quiet)[#said.footer #h(1em) #counter(page).display("1 / 1", both: true)]),
+  footer: context align(center, text(size: 8pt, fill: quiet)[#if said.platform != "" [#said.platform #h(1em) ]#said.footer #h(1em) #counter(page).display("1 / 1", both: true)]),
 )
-#show heading.where(level: 1): it => align(center, block(above: 6mm, below: 4mm, text(size: said.title-size * 1pt, weight: "bold", fill: teal, it.body)))
+#show heading.where(level: 1): it => align(center, block(above: 6mm, below: 4mm, text(size: said.title-size * 1pt, weight: "bold", fill: brand, it.body)))
 #show heading.where(level: 2): it => block(above: 6mm, below: 3mm, sticky: true, text(size: 12pt, weight: "bold", it.body))
 
 #let opening = {
@@ -43,12 +43,12 @@
 #let rows(rows, has-header: true) = if rows.len() > 0 {
   set par(leading: 0.65em)
   let header = table.header(
-    ..said.columns.map(each => table.cell(fill: rgb("#eef5f5"), text(size: 9pt, weight: "bold", fill: teal, each)))
+    ..said.columns.map(each => table.cell(fill: rgb(said.pale), text(size: 9pt, weight: "bold", fill: brand, each)))
   )
   table(
     columns: (34%, 1fr),
     inset: (x: 3mm, y: 2.6mm),
-    stroke: (x, y) => (bottom: 0.5pt + luma(190), top: if y == 0 and has-header { 0.8pt + teal } else { none }),
+    stroke: (x, y) => (bottom: 0.5pt + luma(190), top: if y == 0 and has-header { 0.8pt + brand } else { none }),
     ..if has-header { (header,) },
     ..rows.map(row => (broken(text(weight: "bold", row.at(0))), broken(row.at(1)))).flatten()
   )

@@ -2,15 +2,16 @@
 #import "long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
-#let teal = rgb("#0b5d63")
+#let brand = rgb(said.colour)
 #let quiet = rgb("#484949")
 
-#set document(title: said.title, date: datetime(..said.day))
+#set document(title: said.title, author: (said.platform,).filter(name => name != ""), date: datetime(..said.day))
 #set text(font: said.fonts, lang: said.lang, region: said.region, size: 12pt, fallback: true, cjk-latin-spacing: auto)
 #set par(leading: 0.8em, spacing: 1.1em, justify: false)
 #set page(paper: "a4", margin: (x: 24mm, y: 22mm))
+#set page(footer: align(center, text(size: 9pt, fill: quiet, said.platform))) if said.platform != ""
 
-#text(weight: "bold", fill: teal, said.issuer)
+#text(weight: "bold", fill: brand, said.issuer)
 #block(above: 8mm, below: 8mm, text(size: 24pt, weight: "bold", said.title))
 
 #grid(

@@ -9,6 +9,8 @@ from typing import Any, Final
 
 import segno
 
+from chassis.domain import site_colour
+from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
 
 _FONTS: Final = {"zh-Hans": ("SC", "TC"), "zh-Hant": ("TC", "SC"), "en": ("SC", "TC")}
@@ -54,9 +56,18 @@ def template_data(
 
 
 def script_of(translate: Catalogue) -> dict[str, Any]:
-    """Return the options for typesetting a document in this language: language, region and fonts."""
+    """Return the options for typesetting a document in this language: language, region, fonts and colours. `platform`
+    is the city's name for the platform, and may be empty."""
     lang, region = _LOCALES[translate.language]
-    return {"lang": lang, "region": region, "fonts": [f"Noto Sans {script}" for script in _FONTS[translate.language]]}
+    colour = main_colour()
+    return {
+        "lang": lang,
+        "region": region,
+        "fonts": [f"Noto Sans {script}" for script in _FONTS[translate.language]],
+        "colour": colour,
+        "pale": PALE if colour == site_colour.DEFAULT else site_colour.pale(colour),
+        "platform": translate.own_site_name,
+    }
 
 
 def date_line(printed: dict[str, Any], translate: Catalogue) -> str:

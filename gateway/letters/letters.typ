@@ -3,11 +3,11 @@
 #import "/certificates/long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
-#let teal = rgb("#0b5d63")
+#let brand = rgb(said.colour)
 #let quiet = rgb("#484949")
 #let margin = (left: 25mm, right: 20mm, top: 20mm, bottom: 22mm)
 
-#set document(title: said.title, date: datetime(..said.day))
+#set document(title: said.title, author: (said.platform,).filter(name => name != ""), date: datetime(..said.day))
 #set text(font: said.fonts, lang: said.lang, region: said.region, size: 10.5pt, fallback: true)
 #set par(leading: 0.75em, spacing: 1.1em, justify: false)
 #show heading: it => block(above: 0mm, below: 5mm, text(size: 12pt, weight: "bold", it.body))
@@ -34,11 +34,11 @@
   paper: "a4",
   margin: margin,
   background: folds,
-  footer: align(center, text(size: 8pt, fill: quiet, it.footer)),
+  footer: align(center, text(size: 8pt, fill: quiet, (it.platform, it.footer).filter(part => part != "").join(h(1em)))),
 )[
   #set text(font: it.fonts, lang: it.lang, region: it.region)
   #block(height: 98mm - margin.top, width: 100%, {
-    text(size: 13pt, weight: "bold", fill: teal, it.department)
+    text(size: 13pt, weight: "bold", fill: brand, it.department)
     if it.hall != "" { linebreak(); text(fill: quiet, it.hall) }
     place(top + left, dy: 50mm - margin.top, block(width: 75mm, {
       block(below: 2.5mm, stroke: (bottom: 0.4pt + quiet), inset: (bottom: 0.8mm), text(size: 6.5pt, fill: quiet, it.sender))
@@ -50,7 +50,7 @@
   #broken(par(it.greeting))
   #for lines in it.paragraphs { broken(par(lines.join(linebreak()))) }
   #v(4mm)
-  #block(breakable: false, stroke: (top: 0.8pt + teal), inset: (top: 4mm), width: 100%, grid(
+  #block(breakable: false, stroke: (top: 0.8pt + brand), inset: (top: 4mm), width: 100%, grid(
     columns: (1fr, 28mm),
     column-gutter: 8mm,
     [

@@ -94,7 +94,7 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
-from gateway.pages.home import about, hidden_recommendations, index, service_item
+from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
 from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
@@ -116,6 +116,7 @@ def _add(router: APIRouter, path: str = "") -> None:
 for part in (
     index,
     about,
+    site_pictures,
     hidden_recommendations,
     service_item,
     case_lists,

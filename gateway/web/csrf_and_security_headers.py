@@ -27,7 +27,9 @@ UPLOADS = re.compile(
 )
 """Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
 themselves."""
-WITH_PICTURES = re.compile(r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+")
+WITH_PICTURES = re.compile(
+    r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+|/operator/city"
+)
 """Matches the pages whose form may contain pictures. The limit for larger requests only applies there if the form
 really contains files."""
 MAX_HEADERS = 32_768

@@ -40,7 +40,7 @@ NOT_TYPED = OF_QUESTIONS | {
     *("found", "older", "shown"),
     # buttons
     *("act", "action", "begin", "change", "correct", "day", "decision", "delivery", "despite", "do", "does", "draft"),
-    *("newer", "outcome", "rate", "reply", "show", "sure"),
+    *("newer", "outcome", "rate", "reply", "show", "sure", "use-colour"),
 }
 """The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
 as something that they have typed."""

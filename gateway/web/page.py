@@ -37,6 +37,7 @@ from gateway.auth.sessions import (
     Visitor,
     WebSessions,
 )
+from gateway.branding.current import branding_of
 from gateway.catalogue_cache import Items
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
@@ -44,7 +45,7 @@ from gateway.i18n import CATALOGUES, LANGUAGES, first_supported, is_language, pr
 from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
 from gateway.rpc.client import rpc_of
-from gateway.settings import GatewaySettings, text_of
+from gateway.settings import GatewaySettings
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, unread_badge
 from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
@@ -208,6 +209,7 @@ class Page:
         to_check = mail_to_check(self.cookies, self.request, self.channel, self.visitor) if status == 200 else None
         idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
         large = is_large(self.request, self.channel, self.visitor)
+        branding = branding_of(self.request)
         html = self._template(template).render(
             word=self.word,
             moment=partial(self.translate.moment, zone=zone),
@@ -232,10 +234,10 @@ class Page:
             typed_code=self._typed_code if status >= 400 else "",
             recovery_placeholder=RECOVERY_PLACEHOLDER if self.unsent or self.is_unseen else "",
             mail_to_check=to_check,
-            city_name=text_of(settings.place_name),
-            phone=settings.phone,
+            branding=branding,
+            phone=branding.phone,
             has_app=settings.has_app,
-            phone_hours=text_of(settings.phone_hours),
+            phone_hours=branding.phone_hours,
             idle=idle,
             **values,
         )

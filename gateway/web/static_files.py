@@ -4,6 +4,8 @@ headers."""
 from __future__ import annotations
 
 import os
+from functools import lru_cache
+from pathlib import Path
 from typing import Any
 
 from starlette.middleware.gzip import GZipMiddleware
@@ -11,6 +13,7 @@ from starlette.responses import Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Scope
 
+from gateway.branding.colours import colour_in, recoloured
 from gateway.web.templates import STATIC, version_of
 
 CACHE_FOR_A_YEAR = "public, max-age=31536000, immutable"
@@ -23,6 +26,7 @@ next release has reached this gateway during an upgrade. If browsers cached the 
 pages."""
 
 _VERSIONED = (".css", ".js")
+_COLOURED = {".css": "text/css", ".svg": "image/svg+xml"}
 
 
 class _Files(StaticFiles):
@@ -37,15 +41,24 @@ class _Files(StaticFiles):
     def file_response(
         self, full_path: Any, stat_result: os.stat_result, scope: Scope, status_code: int = 200
     ) -> Response:
-        response = super().file_response(full_path, stat_result, scope, status_code)
-        file = self.get_path(scope)
+        file, colour = self.get_path(scope), colour_in(scope["query_string"])
+        if colour and (media_type := _COLOURED.get(Path(file).suffix)):
+            response = Response(_in_colour(file, colour), media_type=media_type)
+        else:
+            response = super().file_response(full_path, stat_result, scope, status_code)
         if scope.get("asked_version") == version_of(file):
             response.headers["Cache-Control"] = CACHE_FOR_A_YEAR
         else:
             # the previous release had the version in the query string
-            is_other_version = "asked_version" in scope or scope["query_string"] or file.endswith(_VERSIONED)
+            has_version_in_query = scope["query_string"] and not colour
+            is_other_version = "asked_version" in scope or has_version_in_query or file.endswith(_VERSIONED)
             response.headers["Cache-Control"] = NO_CACHE if is_other_version else CACHE_FOR_A_DAY
         return response
+
+
+@lru_cache(maxsize=16)
+def _in_colour(file: str, colour: str) -> str:
+    return recoloured((STATIC / file).read_text("utf-8"), colour)
 
 
 def files() -> ASGIApp:

@@ -18,8 +18,9 @@ from chassis.domain.case_responses import HistoryEntry
 from chassis.util.linkify import linkify
 from contracts.telephones import telephone
 from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.branding.colours import with_colour
 from gateway.fee_text import fee_in_words
-from gateway.i18n import CATALOGUES, Catalogue
+from gateway.i18n import CATALOGUES, SITE_NAME, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
 from gateway.web.appointment_text import event_of, in_one_line
@@ -57,10 +58,8 @@ def built(file: str) -> str:
 
 def style(name: str) -> str:
     """Return the URL of a style sheet by its name. The styles that only some pages need are in sheets of their own."""
-    return built(f"{name}.css")
+    return with_colour(built(f"{name}.css"))
 
-
-STYLE_SHEET_URL: Final = style("onehall")
 
 _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
 """Matches the URL of a script in a template."""
@@ -125,7 +124,7 @@ class Scripts(Extension):
 
 
 class InlineTranslations(Extension):
-    """A Jinja extension that replaces a call such as `t("site.name")` by its text when a template is compiled. Jinja
+    """A Jinja extension that replaces a call such as `t("site.skip")` by its text when a template is compiled. Jinja
     escapes the text like any other string literal. docs/develop/pages.md#rendering-speed has the measurement."""
 
     def filter_stream(self, stream: TokenStream) -> list[Token]:
@@ -135,7 +134,7 @@ class InlineTranslations(Extension):
             tokens.append(token)
             match tokens[-5:]:
                 case [before, (_, "name", "t"), (_, "lparen", _), (_, "string", _) as key, (_, "rparen", _)]:
-                    if before.type != "dot":
+                    if before.type != "dot" and key.value != SITE_NAME:
                         tokens[-4:] = [key._replace(value=translate(key.value))]
         return tokens
 
@@ -167,7 +166,6 @@ def _environment(translate: Catalogue) -> Environment:
         "style": style,
         "icon": icon,
         "picture": picture,
-        "style_sheet": STYLE_SHEET_URL,
         "mask": mask,
         "pressable": pressable,
         "whose": whose,

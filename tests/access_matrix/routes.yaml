@@ -409,6 +409,7 @@ open:
   - POST /kiosk/apply/{code}
   - GET /app/offline/items/{code}
   - GET /app/manifest/{language}
+  - GET /site-pictures/{name}
   - GET /rate/places/{place}
   - POST /rate/places/{place}
   - GET /login/with/{name}

@@ -1,6 +1,6 @@
 // The report of a month. All that it says comes as data, never as markup.
 #let said = json(bytes(sys.inputs.said))
-#let teal = rgb("#0b5d63")
+#let brand = rgb(said.colour)
 #let quiet = rgb("#484949")
 
 #set document(title: said.title, author: said.site, date: datetime(..said.day))
@@ -11,7 +11,7 @@
   margin: (x: 20mm, top: 20mm, bottom: 24mm),
   footer: context align(center, text(size: 8pt, fill: quiet)[#said.footer #h(1em) #counter(page).display("1 / 1", both: true)]),
 )
-#show heading.where(level: 1): it => block(above: 3mm, below: 6mm, text(size: 20pt, weight: "bold", fill: teal, it.body))
+#show heading.where(level: 1): it => block(above: 3mm, below: 6mm, text(size: 20pt, weight: "bold", fill: brand, it.body))
 #show heading.where(level: 2): it => block(above: 8mm, below: 3mm, sticky: true, text(size: 12pt, weight: "bold", it.body))
 
 #let line-below = (bottom: 0.5pt + luma(200))
@@ -28,7 +28,7 @@
   width: 45mm,
   height: 1.6mm,
   fill: luma(232),
-  if length > 0 { rect(width: length * 1%, height: 100%, fill: teal) },
+  if length > 0 { rect(width: length * 1%, height: 100%, fill: brand) },
 ))
 
 #text(fill: quiet, said.site)
@@ -42,7 +42,7 @@
     align: (x, _) => if x == 0 { left } else { right },
     inset: (x: 2mm, y: 2mm),
     stroke: (_, _) => line-below,
-    table.header(..part.columns.map(each => text(size: 9pt, weight: "bold", fill: teal, each))),
+    table.header(..part.columns.map(each => text(size: 9pt, weight: "bold", fill: brand, each))),
     ..part.rows.map(row => (block(breakable: false)[#row.cells.first() #bar(row.bar)], ..row.cells.slice(1))).flatten()
   )
 }

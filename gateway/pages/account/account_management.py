@@ -140,7 +140,8 @@ async def download_data(page: ThisPage) -> Response:
         "access_log": f"{base_url}/account/access-log",
     }
     body = json.dumps(data | {"elsewhere": links}, ensure_ascii=False, indent=2)
-    headers = {"Content-Disposition": 'attachment; filename="onehall.json"', "Cache-Control": "no-store"}
+    name = "my-data" if page.translate.own_site_name else "onehall"
+    headers = {"Content-Disposition": f'attachment; filename="{name}.json"', "Cache-Control": "no-store"}
     return Response(body, media_type="application/json", headers=headers)
 
 

@@ -17,6 +17,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
 from contracts.typed import without_blanks_around
 from gateway.auth.sessions import CEREMONY, SESSION
+from gateway.branding.authenticators import named_totp_offer
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
 from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result
@@ -120,7 +121,13 @@ async def _app_page(page: Page, error: str | None = None) -> Response:
     offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp)
     status = 422 if error else 200
     return page.render(
-        "shared/set_up_app.html", status, offer=offer, action=f"{HERE}/app", fault=error, at=None, is_required=False
+        "shared/set_up_app.html",
+        status,
+        offer=named_totp_offer(offer, page.translate),
+        action=f"{HERE}/app",
+        fault=error,
+        at=None,
+        is_required=False,
     )
 
 

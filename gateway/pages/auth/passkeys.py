@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import SessionEnded, SignInRefused
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
+from gateway.branding.authenticators import named_passkey_options
 from gateway.pages.auth.session_cookies import set_session
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage
@@ -37,7 +38,7 @@ def has_host_name(base_url: str) -> bool:
 def ceremony_response(page: Page, begun: dict[str, Any], cookie: str = CEREMONY) -> Response:
     """Return the options with which the page's script asks the browser for a passkey. A cookie that the script cannot
     read has a secret, so that only this browser can send the response."""
-    response = Response(begun["options"], media_type="application/json")
+    response = Response(named_passkey_options(begun["options"], page.translate), media_type="application/json")
     page.cookies.set(response, cookie, begun["ceremony"], CEREMONY_SECONDS)
     return response
 

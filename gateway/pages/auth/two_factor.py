@@ -11,6 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
+from gateway.branding.authenticators import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name
@@ -150,7 +151,7 @@ async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = 
     return page.render(
         "shared/set_up_app.html",
         422 if error else 200,
-        offer=offer,
+        offer=named_totp_offer(offer, page.translate),
         action=f"/login/second/set-up?next={target}",
         passkey=f"/login/second/set-up/passkey?next={target}",
         passkey_options=f"/login/second/set-up/passkey/options?next={target}",

@@ -14,7 +14,6 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput
 from contracts.typed import case_number, is_case_number
 from gateway.catalogue_cache import ItemSearch
-from gateway.home_picture import DEFAULT_PICTURE_URL
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.home.cached_sections import render_sections
@@ -129,8 +128,9 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
     guide = render_sections(
         await page.items.guide(), page.translate, page.channel.base, is_signed_in=page.visitor is not None
     )
-    picture = page.request.app.state.place_picture
-    context: dict[str, Any] = {"guide": guide, "home_picture": picture.address if picture else DEFAULT_PICTURE_URL}
+    context: dict[str, Any] = {
+        "guide": guide,
+    }
     if page.visitor is None:
         return page.render("home/home.html", todos=None, is_staff=False, **context)
     own, _ = await asyncio.gather(page.call(cases.get_overview, page.visitor.age), page.count_unread())

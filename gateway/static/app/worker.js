@@ -3,7 +3,7 @@
 const CACHES = "onehall-app-";
 const CACHE = CACHES + KEPT.version;
 // the scripts and style sheets that a page links
-const LINKED = /\/static\/v-[\w/.-]+\.(?:js|css)/g;
+const LINKED = /\/static\/v-[\w/.-]+\.(?:js|css)(?:\?colour=\w+)?/g;
 
 const cachesOfTheApp = async () => (await caches.keys()).filter((name) => name.startsWith(CACHES));
 

@@ -94,7 +94,7 @@ KEY_PREFIXES = (
     "message-", "message.ask-", "message.choose-", "message.solved-",
     "by.", "topic.", "topic-hint.", "digest.", "public-figures.",
     "came-back.", "no-letter.", "letters-done.", "postal.", "postal-done.",
-    "fairness.", "age-group.",
+    "fairness.", "age-group.", "city.kind.", "city-site.",
     "served.", "said-in.", "reason.", "about.", "mark.", "rated-places.name-", "bursts.burst-", "rating.held-",
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
     "help.", "privacy.", "accessibility.", "staff-guide.",

@@ -22,7 +22,7 @@ def test_an_inlined_translation_is_escaped(monkeypatch: pytest.MonkeyPatch, sour
 
 
 def test_a_fixed_translation_is_looked_up_when_the_template_is_compiled() -> None:
-    assert "site.name" not in TEMPLATES["en"].compile('{{ t("site.name") }}', raw=True)
+    assert "site.skip" not in TEMPLATES["en"].compile('{{ t("site.skip") }}', raw=True)
 
 
 def test_a_method_of_a_dictionary_comes_before_its_key() -> None:
