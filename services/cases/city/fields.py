@@ -101,16 +101,16 @@ def phone(value: Any) -> str:
     return number
 
 
-def url(value: Any) -> str:
+def url(value: Any, schemes: tuple[str, ...] = ("https",)) -> str:
     address = line(value, MAX_URL_LENGTH)
     try:
         parts = urlsplit(address)
-        is_valid = parts.scheme == "https" and parts.hostname and parts.port != 0 and "@" not in parts.netloc
+        is_valid = parts.scheme in schemes and parts.hostname and parts.port != 0 and "@" not in parts.netloc
     except ValueError:
         is_valid = False
     if not is_valid or re.search(r"[\s\\]", address):
         raise InvalidField("url")
-    return "https" + address[len("https") :]
+    return parts.scheme + address[len(parts.scheme) :]
 
 
 def credit_code(value: Any) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Mapping
+from functools import partial
 from typing import Any, Final, cast
 
 from chassis.domain import site_colour
@@ -45,7 +46,8 @@ def _colour(value: Any) -> str:
 
 
 _DIGEST: Final = fields.matching("[0-9a-f]{64}", "invalid")
-_LINK: Final[dict[str, Cleaner]] = {"name": fields.text(30), "url": fields.url}
+# many government sites still have no TLS
+_LINK: Final[dict[str, Cleaner]] = {"name": fields.text(30), "url": partial(fields.url, schemes=("https", "http"))}
 _FIELDS: Final[dict[str, Cleaner]] = {
     "name": fields.text(40),
     "place_name": fields.text(40),
