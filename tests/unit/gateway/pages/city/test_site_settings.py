@@ -125,17 +125,17 @@ def test_changes_of_another_operator_are_kept_or_shown() -> None:
 @pytest.mark.parametrize(
     ("content", "words"),
     [
-        (b'<svg xmlns="http://www.w3.org/2000/svg"><script/></svg>', "导出为 PNG"),
-        (logo() + b"virus", "病毒"),
-        (logo()[:200], "损坏"),
-        (logo() + bytes(10 * 2**20), "10 MB，请"),
+        (b'<svg xmlns="http://www.w3.org/2000/svg"><script/></svg>', "as a PNG first"),
+        (logo() + b"virus", CATALOGUES["en"]("rule.file.virus")),
+        (logo()[:200], CATALOGUES["en"]("rule.file.broken")),
+        (logo() + bytes(10 * 2**20), CATALOGUES["en"]("rule.file.size", value=10)),
     ],
     ids=["svg", "virus", "broken", "large"],
 )
 def test_a_logo_is_checked_like_any_upload(content: bytes, words: str) -> None:
     operator = Operator()
     assert operator.send({"name-zh-Hans": "甲"}, logo=content) == 422
-    assert (words in operator.page, operator.site) == (True, {})
+    assert (words in unescape(operator.page), operator.site) == (True, {})
 
 
 @pytest.mark.slow
@@ -224,7 +224,7 @@ def test_the_nearest_colour_passes_also_against_the_focus() -> None:
 def test_authenticators_show_the_name_and_keep_their_secrets() -> None:
     set_city({"name": named("临江: A&B/?")})
     secret, translate = pyotp.random_base32(), CATALOGUES["en"]
-    offer = named_totp_offer({"uri": pyotp.TOTP(secret).provisioning_uri("wang", "OneHall")}, translate)
+    offer = named_totp_offer({"uri": pyotp.TOTP(secret).provisioning_uri("wang", issuer_name="OneHall")}, translate)
     issuer = "%E4%B8%B4%E6%B1%9F%EF%BC%9A%20A%26B%2F%3F"
     assert offer["uri"] == f"otpauth://totp/{issuer}:wang?secret={secret}&issuer={issuer}"
     options = named_passkey_options('{"rp": {"id": "hall.example", "name": "OneHall"}}', translate)
