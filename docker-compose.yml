@@ -535,6 +535,9 @@ services:
       # `doctor` says whether alerts reach somebody
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}
+      # `city` reads the directory that is in force
+      ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
+      ONEHALL_MESSAGE_DEPARTMENT: ${ONEHALL_MESSAGE_DEPARTMENT:-}
       # `case take-over` counts time limits
       ONEHALL_CALENDAR_FILE: ${ONEHALL_CALENDAR_FILE:-}
       ONEHALL_DUE_SOON_DAYS: ${ONEHALL_DUE_SOON_DAYS:-}

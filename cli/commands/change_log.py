@@ -32,6 +32,7 @@ _STAFF = text(
     WHERE entry.what = 'staff' AND entry.at >= :since ORDER BY entry.at, entry.id
     """
 )
+_USER_NAMES = text("SELECT subject, username FROM accounts WHERE subject = ANY (:subjects) AND username IS NOT NULL")
 _KEYS = text("SELECT created_at AS at, kid, alg, current_from FROM signing_keys WHERE created_at >= :since")
 _ITEMS = text(
     "SELECT published_at AS at, code, version FROM item_versions"
@@ -62,7 +63,8 @@ class Since(click.ParamType[datetime]):
 def changes(since: datetime, as_json: bool) -> None:
     """List recent changes, newest first.
 
-    These are changes of staff, clients, agreements, keys, service items, releases (commits) and settings.
+    These are changes of staff, clients, agreements, keys, service items, the city's directory and site, releases
+    (commits) and settings.
 
     For settings you see only the names of those that have changed since the last start, never the values. Exit code: 0,
     or 2 if not everything could be checked.
@@ -106,7 +108,16 @@ def _items(since: datetime) -> list[Line]:
 def _logged_changes(service: str, since: datetime) -> list[Line]:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
         rows = change_log_store.list_since(session, since)
-    return [_line(row.kind, row.name, row.what, row.changed_by, row.at) for row in rows]
+    names = _user_names({row.changed_by for row in rows if row.changed_by and not row.changed_by.startswith("os:")})
+    return [_line(row.kind, row.name, row.what, names.get(row.changed_by, row.changed_by), row.at) for row in rows]
+
+
+def _user_names(subjects: set[str]) -> dict[str, str]:
+    """Return the user names of the operators who have changed something on a page. Services know only subjects."""
+    if not subjects:
+        return {}
+    with identity_database().transaction() as session:
+        return dict(session.execute(_USER_NAMES, {"subjects": list(subjects)}).tuples().all())
 
 
 def _line(kind: str, name: str, what: str, by: str | None, at: datetime) -> Line:

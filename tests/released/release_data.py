@@ -13,6 +13,9 @@ from pathlib import Path
 
 import psycopg2
 
+from chassis.db.database import Database
+from chassis.domain import places_file
+from tests.support.cases.city import Replica
 from contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
@@ -98,6 +101,32 @@ def require_own_services(people: People, platform: Platform) -> None:
     items = {code: citizen.get(f"/api/v1/items/{code}").raise_for_status().json() for code in (CHANGED, CLOSED, OWN)}
     assert items[CHANGED]["region"] == OWN_REGION
     assert [items[code]["online"] for code in (CHANGED, CLOSED, OWN)] == [True, False, True]
+
+
+def require_same_places(people: People, platform: Platform, folder: Path) -> None:
+    """Check that the upgraded platform shows the places that it showed: the shipped ones, or those of its file. The
+    replicas with a file, and in production, run in this process."""
+    hours = {
+        "zh-Hans": "周一至周五 9:00–12:00、13:00–17:00",
+        "zh-Hant": "週一至週五 9:00–12:00、13:00–17:00",
+        "en": "Monday to Friday, 9:00–12:00 and 13:00–17:00",
+    }
+    item = people.sign_in("citizen").get("/api/v1/items/residence-permit").raise_for_status().json()
+    assert item["department_name"]["zh-Hant"] == "四川省廣安市公安局廣安區分局"
+    file = folder / "places.yaml"
+    file.write_text(places_file.SHIPPED_FILE.read_text().replace("civic-centre", "own-hall"))
+    cases = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
+    try:
+        for own, hall in ((None, "civic-centre"), (file, "own-hall")):
+            replica = Replica(cases, environment="production", places_file=own)
+            contacts = replica.call("get_item", "residence-permit")["contacts"]
+            assert [(each["code"], each["hours"]) for each in contacts["halls"]] == [(hall, hours)]
+            assert contacts["office"]["phone"] == "0826-5550110"
+            city = replica.call("get_city")
+            names = {each["code"]: each["name"]["en"] for each in city["directory"]["departments"]}
+            assert (names["civil-affairs"], city["is_declared"]) == ("Civil Affairs", own is not None)
+    finally:
+        cases.dispose()
 
 
 def restore(url: str, dump: Path) -> None:

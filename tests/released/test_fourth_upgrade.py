@@ -14,7 +14,7 @@ import pytest
 
 from contracts import topology
 from contracts.release import VERSION, commit
-from tests.released.release_data import require_own_services, upgraded
+from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import APP, People
 from tests.support.servers.command_line import call_command, run_command
@@ -123,6 +123,10 @@ def test_external_logins_keep_their_people(platform):
 
 def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
+
+
+def test_places_are_the_same_with_and_without_a_file(people, platform, tmp_path):
+    require_same_places(people, platform, tmp_path)
 
 
 def test_access_log_passes_verification(platform):

@@ -12,7 +12,7 @@ from contextlib import closing
 import psycopg2
 import pytest
 
-from tests.released.release_data import require_own_services, upgraded
+from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 
@@ -75,6 +75,10 @@ def test_anonymous_ratings_are_readable_and_unlinked_from_their_authors(people, 
 
 def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
+
+
+def test_places_are_the_same_with_and_without_a_file(people, platform, tmp_path):
+    require_same_places(people, platform, tmp_path)
 
 
 def test_access_log_passes_verification(platform):

@@ -6,7 +6,7 @@ from __future__ import annotations
 import httpx2
 import pytest
 
-from tests.released.release_data import require_own_services, upgraded
+from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 
@@ -84,6 +84,10 @@ def test_the_answer_to_a_message_and_a_mandate_open(people):
 
 def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
+
+
+def test_places_are_the_same_with_and_without_a_file(people, platform, tmp_path):
+    require_same_places(people, platform, tmp_path)
 
 
 def test_access_log_passes_verification(platform):

@@ -13,7 +13,7 @@ import pytest
 from chassis.migrate import migrate
 from contracts.topology import SERVICES
 from onehall.local import database
-from tests.released.release_data import require_own_services, upgraded
+from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 
@@ -103,6 +103,10 @@ def test_preferences_open_unchanged(people):
 
 def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
+
+
+def test_places_are_the_same_with_and_without_a_file(people, platform, tmp_path):
+    require_same_places(people, platform, tmp_path)
 
 
 def test_access_log_passes_verification(platform):

@@ -58,7 +58,7 @@ class LiveCity:
                 if before is not None and before.catalogue_revision == revision:
                     return before
                 version = store.load_newest(session)
-                if version.revision == 0 and settings.is_demo:
+                if version.revision == 0 and settings.is_demo and settings.places_file is None:
                     version = _add_demo(session)
             if before is not None and before.version == version:
                 self._loaded = replace(before, catalogue_revision=revision)

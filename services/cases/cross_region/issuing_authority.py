@@ -13,7 +13,7 @@ class Issuer:
     """An authority as results name it. `name` is None if only its code is known.
 
     `official_code` is its code in official lists, and `seal` is the name that the seal service has for its official
-    seal. Both come from the tenant's file of places.
+    seal. Both come from the city's directory.
     """
 
     authority: str

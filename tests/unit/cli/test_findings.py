@@ -25,6 +25,7 @@ FOUND_BY = (
     "doctor/external_logins",
     "commands/queues",
     "doctor/expiries",
+    "doctor/places_file",
     "doctor/manual_repairs",
     "doctor/wrongly_issued_results",
     "common/process_status",

@@ -1,0 +1,48 @@
+"""Runs the entrypoints of `cases` that concern the city in the process of a test, as a replica that has just started."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from chassis.db.database import Database
+from chassis.runtime.service import ANONYMOUS
+from contracts.actors import Actor
+from services.cases import base
+from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.city import service
+from services.cases.city.live import LiveCity
+from services.cases.service import CasesService
+from services.cases.settings import CasesSettings
+from tests.support.factories.encryption_keys import KEY
+
+
+class Replica:
+    """`settings` are fields of `CasesSettings`."""
+
+    def __init__(self, database: Database, **settings: Any) -> None:
+        key = SimpleNamespace(get_secret_value=lambda: KEY)
+        fields = {"environment": "local", "cases_key": key} | settings
+        self.database, self.settings = database, _Settings.model_construct(**fields)
+        self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
+
+    @contextmanager
+    def _as_this_process(self) -> Iterator[None]:
+        with pytest.MonkeyPatch.context() as patch:
+            for module in (base, service):
+                for name, value in self._memory.items():
+                    patch.setattr(module, name, value)
+            yield
+
+    def call(self, method: str, *arguments: Any, actor: Actor = ANONYMOUS, **options: Any) -> Any:
+        worker = CasesService()
+        worker.database, worker.settings, worker.caller = self.database, self.settings, actor
+        with self._as_this_process():
+            return getattr(worker, method)(*arguments, **options)
+
+
+class _Settings(CasesSettings):
+    def __hash__(self) -> int:
+        return id(self)
