@@ -1,7 +1,7 @@
 # What people look for here and others do, in the whole country. `name` says what it is, `office` who does it, `how` what
 # to do, `words` what people type for it, in any language. `phone`, `hours`, `address` and `site` say how to reach who does it.
-# `page` leads to one of ours instead. A city adds to it, changes it or leaves it out under `elsewhere` in its own
-# ONEHALL_PLACES_FILE, where its phone numbers and hours stand.
+# `page` leads to one of ours instead. A city adds to it, changes it or leaves it out in its own
+# directory, where its phone numbers and hours stand.
 complaint:
   name: {zh-Hans: 投诉、举报或者提建议, zh-Hant: 投訴、舉報或者提建議, en: "Complain, report a problem or make a suggestion"}
   how:

@@ -15,12 +15,12 @@ import psycopg2
 
 from chassis.db.database import Database
 from chassis.domain import places_file
-from tests.support.cases.city import Replica
 from contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
 from tests.conftest import PORT, STATE
+from tests.support.cases.city import Replica
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh

@@ -22,7 +22,7 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.subscriptions import commands as subscriptions
 from tests.support.cases.city import Replica
-from tests.support.cases.workflow import Office
+from tests.support.cases.workflow import Work
 from tests.support.servers.command_line import call_command
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
@@ -125,8 +125,10 @@ def test_only_a_change_of_the_same_entry_is_a_conflict(demo):
 
 
 def test_what_is_in_use_can_be_closed_but_not_deleted(demo, cases_database):
-    change(demo, departments=[HOUSING, {"code": "water", "name": {"zh-Hans": "水务局"}}], regions=[REGION], halls=[HALL])
-    number = Office(cases_database).file()
+    change(
+        demo, departments=[HOUSING, {"code": "water", "name": {"zh-Hans": "水务局"}}], regions=[REGION], halls=[HALL]
+    )
+    number = Work(cases_database, Actor("citizen", "web")).submit()
     subscriber = Actor("program", "program", department="water", scopes=("events",))
     now = datetime.now(UTC)
     request = subscriptions.prepare(shipped(), subscriber, "all", {}, delivery="amqp", url=None, start="now", now=now)

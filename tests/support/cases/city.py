@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from pydantic import SecretStr
 
 from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
@@ -23,9 +23,8 @@ class Replica:
     """`settings` are fields of `CasesSettings`."""
 
     def __init__(self, database: Database, **settings: Any) -> None:
-        key = SimpleNamespace(get_secret_value=lambda: KEY)
-        fields = {"environment": "local", "cases_key": key} | settings
-        self.database, self.settings = database, _Settings.model_construct(**fields)
+        fields = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
+        self.database, self.settings = database, CasesSettings.model_construct(**fields)
         self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
 
     @contextmanager
@@ -41,8 +40,3 @@ class Replica:
         worker.database, worker.settings, worker.caller = self.database, self.settings, actor
         with self._as_this_process():
             return getattr(worker, method)(*arguments, **options)
-
-
-class _Settings(CasesSettings):
-    def __hash__(self) -> int:
-        return id(self)

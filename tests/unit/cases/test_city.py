@@ -59,7 +59,12 @@ def checked(before=CITY, **put):
         ("halls", HALL | {"region": "330199"}, "region", "unknown-region"),
         ("halls", HALL | {"map_url": "javascript:alert(1)"}, "map_url", "url"),
         ("halls", HALL | {"map_url": "https://gov.example@other.example/"}, "map_url", "url"),
-        ("halls", HALL | {"opening": {"periods": [{"days": [1], "times": [["12:00", "09:00"]]}]}}, "opening", "opening"),
+        (
+            "halls",
+            HALL | {"opening": {"periods": [{"days": [1], "times": [["12:00", "09:00"]]}]}},
+            "opening",
+            "opening",
+        ),
         ("referrals", {"code": "pool", "words": ["游泳"]}, "name", "required"),
         ("referrals", {"code": "school", "page": "home"}, "page", "invalid"),
     ],
@@ -74,7 +79,9 @@ def test_invalid_entry_is_refused_with_a_message(kind, entry, field, rule):
 def test_all_errors_come_at_once_with_the_near_miss():
     _, errors = checked(halls=[HALL | {"phone": "x", "departments": ["housng"]}], regions=[named("330103", "西区")] * 2)
     assert [each["rule"] for each in errors] == ["repeated", "phone", "unknown-department"]
-    assert directory_errors.message(errors[2], "zh-Hans") == "部门中没有“housng”。您是不是要填“住房和城乡建设局 housing”？"
+    assert (
+        directory_errors.message(errors[2], "zh-Hans") == "部门中没有“housng”。您是不是要填“住房和城乡建设局 housing”？"
+    )
 
 
 def test_messages_have_the_same_values_in_every_language():
@@ -83,8 +90,15 @@ def test_messages_have_the_same_values_in_every_language():
 
 
 def test_fields_are_stored_in_one_spelling():
-    typed = {"phone": "（０５７１）８８８８—１２３４", "credit_code": "91110000 600037341l", "seal": "", "closed": False}
-    after, errors = checked(offices=[OFFICE | typed], departments=[named("food", " 粮食局\n", aliases=["", "粮", "粮"])])
+    typed = {
+        "phone": "（０５７１）８８８８—１２３４",
+        "credit_code": "91110000 600037341l",
+        "seal": "",
+        "closed": False,
+    }
+    after, errors = checked(
+        offices=[OFFICE | typed], departments=[named("food", " 粮食局\n", aliases=["", "粮", "粮"])]
+    )
     assert errors == []
     assert after["offices"] == [OFFICE | {"phone": "0571-8888-1234", "credit_code": "91110000600037341L"}]
     assert after["departments"][-1] == named("food", "粮食局", aliases=["粮"])
