@@ -1,4 +1,4 @@
-"""Runs the entrypoints of `cases` that concern the city in the process of a test, as a replica that has just started."""
+"""Runs entrypoints of `cases` in the process of a test, as a replica that has just started."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
