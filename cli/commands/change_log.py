@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
@@ -18,6 +19,7 @@ from cli.common import parallel_checks
 from cli.common.output import Line, State, print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database, identity_database
 from contracts import topology
+from contracts.errors import ServiceUnavailable
 
 _SPANS = {"m": "minutes", "h": "hours", "d": "days"}
 
@@ -32,7 +34,7 @@ _STAFF = text(
     WHERE entry.what = 'staff' AND entry.at >= :since ORDER BY entry.at, entry.id
     """
 )
-_USER_NAMES = text("SELECT subject, username FROM accounts WHERE subject = ANY (:subjects) AND username IS NOT NULL")
+_USER_NAMES = text("SELECT subject, username FROM accounts WHERE subject = ANY (:subjects)")
 _KEYS = text("SELECT created_at AS at, kid, alg, current_from FROM signing_keys WHERE created_at >= :since")
 _ITEMS = text(
     "SELECT published_at AS at, code, version FROM item_versions"
@@ -114,10 +116,10 @@ def _logged_changes(service: str, since: datetime) -> list[Line]:
 
 def _user_names(subjects: set[str]) -> dict[str, str]:
     """Return the user names of the operators who have changed something on a page. Services know only subjects."""
-    if not subjects:
-        return {}
-    with identity_database().transaction() as session:
-        return dict(session.execute(_USER_NAMES, {"subjects": list(subjects)}).tuples().all())
+    if subjects:
+        with suppress(ServiceUnavailable), identity_database().transaction() as session:
+            return {row.subject: row.username for row in session.execute(_USER_NAMES, {"subjects": list(subjects)})}
+    return {}
 
 
 def _line(kind: str, name: str, what: str, by: str | None, at: datetime) -> Line:

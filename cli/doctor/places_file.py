@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Final
 
 from sqlalchemy import text
@@ -11,6 +12,7 @@ from chassis.db.database import Database, Session
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
+from contracts.errors import ServiceUnavailable
 
 # this command may have other settings than the services. An unset one has the fingerprint of the empty value
 _HAS_FILE: Final = text(
@@ -23,8 +25,11 @@ def find() -> list[Finding]:
     with cases_database().transaction() as session:
         if _has_file(session, "cases"):
             return [Finding(State.NOTE, "directory-hidden")] if session.execute(_IS_SAVED).scalar_one() else []
-    with Database(settings.database_url("rating"), pool_size=1).transaction() as session:
-        return [Finding(State.WRONG, "places-file-differs")] if _has_file(session, "rating") else []
+    # a database that is down has a finding of its own
+    with suppress(ServiceUnavailable), Database(settings.database_url("rating"), pool_size=1).transaction() as session:
+        if _has_file(session, "rating"):
+            return [Finding(State.WRONG, "places-file-differs")]
+    return []
 
 
 def _has_file(session: Session, process: str) -> bool:

@@ -79,15 +79,18 @@ def test_only_operators_edit_the_city(demo):
             demo.call(method, *arguments, actor=replace(OPERATOR, **fields))
 
 
-def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_database, run):
+def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_database, seeded, run):
+    with seeded.transaction() as session:
+        subject = session.execute(text("SELECT subject FROM accounts WHERE username = 'operator'")).scalar_one()
+    demo.call("save_site", {"phone": "12345"}, 1, actor=replace(OPERATOR, subject=subject))
     other = Replica(cases_database)
     before = other.call("get_city")
-    assert change(demo, dry_run=True, **CITY)["revision"] == 1
+    assert change(demo, dry_run=True, **CITY)["revision"] == 2
     result = change(demo, referrals=[{"code": "pool", "name": {"zh-Hans": "游泳馆办卡"}}], **CITY)
-    assert (result["revision"], result["errors"], len(result["differences"])) == (2, [], 5)
+    assert (result["revision"], result["errors"], len(result["differences"])) == (3, [], 5)
     assert entry(demo, "halls", "east")["name"] == {"zh-Hans": "东区大厅", "zh-Hant": "東區大廳", "en": "东区大厅"}
     assert entry(demo, "halls", "east", "get_city_source") == HALL
-    assert change(demo, **CITY) == {"revision": 2, "differences": [], "errors": []}
+    assert change(demo, **CITY) == {"revision": 3, "differences": [], "errors": []}
 
     assert other.call("get_city", before["tag"]) is None
     other.call("refresh_catalogue")
@@ -95,8 +98,8 @@ def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_datab
     assert other.call("list_items", "游泳馆")["elsewhere"][0]["code"] == "pool"
     officer = Actor("dan", "web", roles=("officer",), department="housing", hall="east")
     assert other.call("list_places", "housing", actor=officer)["halls"].keys() == {"east"}
-    logged = [line for line in json.loads(run("changes", "--json")[1])["lines"] if line.get("kind") == "hall"]
-    assert [(line["name"], line["by"]) for line in logged] == [("east", "olga")]
+    logged = {(line["what"], line["says"]) for line in json.loads(run("changes", "--json")[1])["lines"]}
+    assert {("hall east", "added by olga"), ("site settings", "changed (phone) by operator")} <= logged
 
     statements = []
 
@@ -129,12 +132,14 @@ def test_what_is_in_use_can_be_closed_but_not_deleted(demo, cases_database):
         demo, departments=[HOUSING, {"code": "water", "name": {"zh-Hans": "水务局"}}], regions=[REGION], halls=[HALL]
     )
     number = Work(cases_database, Actor("citizen", "web")).submit()
-    subscriber = Actor("program", "program", department="water", scopes=("events",))
+    subscriber = Actor("program", "program", department="human-resources", scopes=("events",))
     now = datetime.now(UTC)
     request = subscriptions.prepare(shipped(), subscriber, "all", {}, delivery="amqp", url=None, start="now", now=now)
     with cases_database.transaction() as session:
         subscriptions.create_subscription(session, request, None, now)
         moved = "UPDATE cases SET filed_hall = 'chengdu-centre', region = '511603' WHERE number = :number"
+        # as if the department had lost its last service item since
+        session.execute(text("UPDATE subscriptions SET owner = 'water'"))
         session.execute(text(moved), {"number": number})
     delete = {
         "regions": ["330102", "511602"],
@@ -201,10 +206,12 @@ def test_a_places_file_wins_until_it_is_moved_in(cases_database, servers, run, t
     shown = with_file.call("get_city")
     assert (shown["source"], shown["site"]) == ("file", {"phone": "12345"})
 
+    for name, value in servers.environment.items():
+        monkeypatch.setenv(name, value)
+
     def findings(has_file):
         for process in ("cases", "rating"):
             url = servers.environment[f"ONEHALL_{process.upper()}_DATABASE_URL"]
-            monkeypatch.setenv(f"ONEHALL_{process.upper()}_DATABASE_URL", url)
             startup_log.save(url, process, "-", {"": "0", "ONEHALL_PLACES_FILE": str(int(process in has_file))}, "")
         return [each.code for each in doctor.find()]
 
