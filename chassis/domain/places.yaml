@@ -1,7 +1,6 @@
-# The halls and offices of the demo. Platforms upgraded from 0.4 or earlier without a file of their own show them, too, so
-# do not change them. ONEHALL_PLACES_FILE has the same form. Regions are codes of
-# GB/T 2260. `address`, `phone` and `hours` may be left out. Citizens read them when they collect a result or have a
-# question.
+# The halls and offices of the demo. Platforms that were upgraded from 0.4 or earlier without a file of their own show
+# them, too, so do not change them. ONEHALL_PLACES_FILE has the same form. Regions are codes of GB/T 2260. `address`,
+# `phone` and `hours` may be left out. Citizens read them when they collect a result or have a question.
 halls:
   civic-centre:
     region: "511602"

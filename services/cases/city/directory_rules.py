@@ -85,7 +85,7 @@ def cleaned(put: Directory, before: Directory) -> tuple[dict[Kind, Entries], lis
             # callers find an entry by the code that they have sent, so no other spelling of it is stored
             if entry.get("code", code) != code:
                 wrong["code"] = InvalidField("code-spelling", nearest=entry["code"])
-            if code in entries[kind]:
+            if code and code in entries[kind]:
                 wrong["code"] = InvalidField("repeated")
             errors += [error(kind, code, name, fault.rule, **fault.values) for name, fault in wrong.items()]
             entries[kind].setdefault(code, entry | {"code": code})

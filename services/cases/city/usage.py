@@ -27,14 +27,15 @@ def errors_of_deletions(
 
 def _uses(editing: Editing, kind: Kind, after: Directory, in_use: InUse) -> Iterator[tuple[str, str]]:
     """Yield codes with what uses them. The last user of a code is named: the one that is hardest to change."""
+    # an entry that has errors may lack fields
     items = editing.catalogue.all()
     if kind == "regions":
-        yield from ((each["region"], "offices") for each in after["offices"])
-        yield from ((each["region"], "halls") for each in after["halls"])
+        yield from ((each.get("region", ""), "offices") for each in after["offices"])
+        yield from ((each.get("region", ""), "halls") for each in after["halls"])
         yield from ((code, "items") for item in items for code in (item.region, item.region[:6]))
     elif kind == "departments":
         yield editing.front_office, "settings"
-        yield from ((each["department"], "offices") for each in after["offices"])
+        yield from ((each.get("department", ""), "offices") for each in after["offices"])
         yield from ((code, "halls") for each in after["halls"] for code in each.get("departments", ()))
         yield from ((code, "staff") for code in in_use["departments"])
         yield from ((code, "items") for code in directory.departments_of(editing.catalogue))

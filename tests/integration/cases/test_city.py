@@ -160,6 +160,7 @@ def test_what_is_in_use_can_be_closed_but_not_deleted(demo, cases_database):
         "chengdu-centre": "used-by-cases",
     }
     assert entry(demo, "halls", "chongqing-centre")
+    assert ("west", "required") in rules(change(demo, delete={"regions": ["330102"]}, halls=[{"code": "west"}]))
     unused = {"regions": ["330102"], "departments": ["housing"], "halls": ["east"]}
     assert change(demo, delete=unused)["errors"] == []
     assert entry(demo, "halls", "east") is None
