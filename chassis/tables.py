@@ -250,6 +250,22 @@ def create_staff_posts(op: Operations) -> None:
     )
 
 
+def create_city_copy(op: Operations) -> None:
+    """Create the table of the city's directory and site settings, as `cases` announces them
+    (`chassis.domain.city_copy`)."""
+    op.execute(
+        """
+        CREATE TABLE city_copy (
+            edition bigint NOT NULL,
+            part integer NOT NULL,
+            parts integer NOT NULL,
+            content text NOT NULL,
+            PRIMARY KEY (edition, part)
+        )
+        """
+    )
+
+
 def create_calendar_revision(op: Operations) -> None:
     """Create the table that says which calendar of working days is in force
     (`chassis.domain.deadline_recalculation`)."""

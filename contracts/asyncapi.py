@@ -18,7 +18,7 @@ from contracts.envelope import CONTENT_TYPE, MAX_TEXT, REPLAY_HEADER
 from contracts.events import EVENTS, Event, name_of
 
 _SUBSCRIPTION = "subscription"
-_JSON_TYPES = {"str": "string", "int": "integer", "Sealed": "string"}
+_JSON_TYPES = {"str": "string", "int": "integer", "Sealed": "string", "LongText": "string"}
 
 
 def document(version: str, base_url: str) -> dict[str, Any]:

@@ -22,7 +22,7 @@ message as a duplicate."""
 
 MAX_BYTES = 65_536
 """How many bytes an event can have at most. The CloudEvents specification requires every intermediary to forward 64
-KiB. Our events are smaller than 1 KiB."""
+KiB. Most of our events are smaller than 1 KiB."""
 
 MAX_TEXT = 1_000
 """How many characters a text in one attribute or field of an event can have at most. Numbers and codes are far
@@ -127,7 +127,7 @@ def _read_data(event_class: type[Event], data: dict[str, Any]) -> Event:
         if type_name == "int":
             if type(value) is not int:
                 raise ValueError(f"{name} must be an integer")
-        elif type_name == "Sealed":
+        elif type_name in ("Sealed", "LongText"):
             # `MAX_BYTES` limits its length
             if not isinstance(value, str) or not value:
                 raise ValueError(f"{name} must be text")

@@ -17,6 +17,7 @@ from babel.dates import format_date, format_skeleton, format_time, get_timezone_
 from babel.messages.pofile import read_po
 
 from gateway import city
+from gateway.city import CurrentCity
 
 DEFAULT = "zh-Hans"
 LANGUAGES = {"zh-Hans": "简体中文", "zh-Hant": "繁體中文", "en": "English"}
@@ -29,6 +30,12 @@ more."""
 _FOLDER = Path(__file__).parent / "locales"
 _LOCALES = {"zh-Hans": "zh_Hans_CN", "zh-Hant": "zh_Hant_HK", "en": "en_GB"}
 _TRADITIONAL = ("zh-hant", "zh-tw", "zh-hk", "zh-mo")
+_IN_DIRECTORY = {
+    "department": CurrentCity.department_name,
+    "hall": CurrentCity.hall_name,
+    "hall-name": CurrentCity.hall_name,
+    "region": CurrentCity.region_name,
+}
 
 
 def is_language(tag: object) -> bool:
@@ -137,7 +144,9 @@ class Catalogue:
 
     def word(self, family: str, value: Any) -> str:
         """Return the word for a code, such as a status. If the code is newer than this catalogue, return the code
-        itself."""
+        itself. The names of departments, halls and regions come from the city's directory."""
+        if name_of := _IN_DIRECTORY.get(family):
+            return self.pick(name_of(city.current(), value)) or str(value)
         key = f"{family}.{value}"
         return self._messages.get(key, str(value))
 

@@ -73,12 +73,14 @@ class Office:
 @dataclass(frozen=True)
 class Places:
     """The halls, offices and names of regions of a city. `offices` are the open ones whose staff work on cases here.
-    `issuers` are all authorities in whose name results are issued, by their code and region."""
+    `issuers` are all authorities in whose name results are issued, by their code and region. `names` has the names of
+    regions, and `departments` those of departments."""
 
     halls: dict[str, Hall] = field(default_factory=dict)
     offices: tuple[Office, ...] = ()
     names: dict[str, dict[str, str]] = field(default_factory=dict)
     issuers: dict[tuple[str, str], Office] = field(default_factory=dict)
+    departments: dict[str, dict[str, str]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, directory: city.Directory) -> Self:
@@ -89,6 +91,7 @@ class Places:
             tuple(office for each, office in offices if not (each.get("only_issues") or each.get("closed"))),
             {each["code"]: each["name"] for each in directory["regions"]},
             {(office.department, office.region): office for _, office in offices},
+            {each["code"]: each["name"] for each in directory["departments"]},
         )
 
     def region_of(self, hall: str | None) -> str | None:

@@ -2,7 +2,8 @@
 that publishes it.
 
 Events contain only numbers, codes and pseudonymous subjects, never a name, an ID number or the content of a form. The
-one exception is the answer of a source of evidence, which is encrypted.
+one exception is the answer of a source of evidence, which is encrypted. `CityAnnounced` has the public names of
+departments and halls.
 
 A type may only gain optional fields. A breaking change is a new type.
 """
@@ -41,6 +42,7 @@ from contracts.events.cases import (
     CaseWithdrawn,
     CorrectionRequested,
 )
+from contracts.events.city import CityAnnounced
 from contracts.events.declarations import CaseDeclarationChecked, CaseDeclarationOverdue, CaseDeclared
 from contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring, DraftItemWithdrawn
 from contracts.events.evidence import (
@@ -219,6 +221,7 @@ EVENTS: tuple[type[Event], ...] = (
     OpinionEnded,
     WorkAppointmentOff,
     ItemChanged,
+    CityAnnounced,
     RatingInvited,
     RatingReminded,
     RatingGiven,
@@ -347,6 +350,7 @@ __all__ = [
     "CaseTransferred",
     "CaseWithdrawn",
     "CertificateEnding",
+    "CityAnnounced",
     "CodeIssued",
     "CorrectionRequested",
     "DataViewed",

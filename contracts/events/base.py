@@ -12,6 +12,9 @@ ROUTED_BY: Final = ("department", "region", "kind", "item")
 Sealed = str
 """The type of an encrypted field, which only one service can decrypt. It may be longer than others."""
 
+LongText = str
+"""The type of a field that only the size of the event limits."""
+
 
 @dataclass(frozen=True, slots=True)
 class Event:

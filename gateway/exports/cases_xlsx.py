@@ -9,6 +9,7 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from contracts.actors import Actor
+from gateway import city
 from gateway.exports import cases_csv
 from gateway.files.xlsx.workbooks import Row, long_workbook
 from gateway.i18n import Catalogue
@@ -47,23 +48,21 @@ async def stream(
 
 @dataclass(frozen=True, slots=True)
 class _Names:
-    """The names of the departments and regions in the list. Its rows have only their codes."""
+    """The names of the regions in the list. Its rows have only their codes."""
 
     rpc: Rpc
     translate: Catalogue
-    departments: dict[str, str] = field(default_factory=dict)
     regions: dict[str, str] = field(default_factory=dict)
 
     async def add(self, rows: Sequence[Mapping[str, Any]]) -> None:
-        """Get the names that a page needs and no earlier page has needed."""
-        departments = {row[name] for row in rows for name in ("department", "handled_by")} - self.departments.keys()
+        """Get the names that a page needs and no earlier page has needed. Those of regions outside the directory are in
+        the national list, which `cases` has."""
         regions = {row["region"] for row in rows} - self.regions.keys()
-        if departments or regions:
-            found = await self.rpc.call(cases.get_names, sorted(departments), sorted(regions))
-            self.departments.update(
-                {code: self.translate.pick(found["departments"].get(code, code)) for code in departments}
-            )
-            self.regions.update({code: self.translate.pick(found["regions"].get(code, code)) for code in regions})
+        outside = sorted(code for code in regions if city.current().region(code) is None)
+        found = (await self.rpc.call(cases.get_names, [], outside))["regions"] if outside else {}
+        self.regions.update(
+            {code: self.translate.pick(found.get(code)) or self.translate.word("region", code) for code in regions}
+        )
 
 
 def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
@@ -79,8 +78,8 @@ def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
         decided and decided.date(),
         translate.word("due-filter", row["due"]),
         *(_day(row[name]) for name in ("due_on", "statutory_due_on", "answer_by")),
-        names.departments[row["department"]],
-        names.departments[row["handled_by"]],
+        translate.word("department", row["department"]),
+        translate.word("department", row["handled_by"]),
         names.regions[row["region"]],
         translate.word("channel", row["channel"]),
         translate.word("kind", row["kind"]),

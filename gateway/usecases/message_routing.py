@@ -5,12 +5,14 @@ nobody has to know which department is competent."""
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable
 from typing import Any, Final
 
 from chassis.domain.case_responses import CaseDetail
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from contracts.typed import case_number
+from gateway import city
 from gateway.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
@@ -44,13 +46,33 @@ async def find_target(rpc: Rpc, items: Items, actor: Actor, message: dict[str, A
     return await _competent_for(items, message["text"]), None
 
 
+def list_recipients(with_items: Iterable[str] = ()) -> list[str]:
+    """Return the departments to which a message can go, first those `with_items`.
+
+    A department that only issues results has no staff here, so nobody would answer. Neither may one that the directory
+    only implies, because a step of an item names it.
+    """
+    known = city.current()
+    working = {each["department"] for each in known.open_offices if not each.get("only_issues")}
+    with_office = {each["department"] for each in known.directory["offices"]}
+    is_entered = known.city["is_declared"] and known.city["source"] == "database"
+    others = (each["code"] for each in known.open_departments)
+    staffed = (code for code in others if code in working or (is_entered and code not in with_office))
+    return list(dict.fromkeys((*(code for code in with_items if not _is_closed(code)), *staffed)))
+
+
+def _is_closed(department: str) -> bool:
+    entry = city.current().department(department)
+    return entry is not None and entry.get("closed", False)
+
+
 async def find_department(items: Items, department: str) -> dict[str, str]:
     """Return the code of a department together with the code of its region. Raise `InvalidInput` if the department
-    offers no item."""
+    takes no messages."""
     found = (await items.search(ItemSearch(department=department, limit=1)))["items"]
-    if not found:
+    if department not in list_recipients([department] if found else []):
         raise InvalidInput([Fault(pointer="/department", rule="department", value="gone")])
-    return {"department": department, "region": found[0]["region"]}
+    return _office_of(found[0]) if found else _first_office(department)
 
 
 async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:
@@ -58,22 +80,31 @@ async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:
     If there is none, return the front office."""
     query = " ".join(text.split())[:MAX_SEARCH_LENGTH]
     found = await items.search(ItemSearch(q=query, limit=1)) if query else {"items": []}
-    if found["items"] and not found.get("elsewhere"):
+    if found["items"] and not found.get("elsewhere") and not _is_closed(found["items"][0]["department"]):
         return _office_of(found["items"][0])
     return await _find_front_office(items)
 
 
 async def _find_front_office(items: Items) -> dict[str, Any] | None:
     """Return the department that gets messages for which no other one was found: the one with which most services can
-    be filed online, since it has staff who read and forward messages.
+    be filed online, since it has staff who read and forward messages. Until a city has such a service, it is the
+    first department of its directory.
 
     If a department is set as the front office of `rating`, `rating` uses that one instead.
     """
-    offered = (await items.search(ItemSearch(online=True)))["items"]
+    online = (await items.search(ItemSearch(online=True)))["items"]
+    offered = [item for item in online if not _is_closed(item["department"])]
     if not offered:
-        return None
+        return next((_first_office(code) | {"is_front_office": True} for code in list_recipients()), None)
     [(department, _)] = Counter(item["department"] for item in offered).most_common(1)
     return _office_of(next(item for item in offered if item["department"] == department)) | {"is_front_office": True}
+
+
+def _first_office(department: str) -> dict[str, Any]:
+    """Return a department with the region of its first office. Without a region, all its officers get a message."""
+    offices = (each for each in city.current().open_offices if not each.get("only_issues"))
+    region = next((each["region"] for each in offices if each["department"] == department), "")
+    return {"department": department, "region": region}
 
 
 def _office_of(item: dict[str, Any]) -> dict[str, Any]:

@@ -36,7 +36,10 @@ class CasesBase(RegionalService):
 
     @property
     def catalogue(self) -> Catalogue:
-        return CATALOGUE.current(self.database, CITY.current(self.database, self.settings).referrals)
+        city = CITY.current(self.database, self.settings)
+        catalogue = CATALOGUE.current(self.database, city.referrals)
+        catalogue.declared_names = city.places.departments
+        return catalogue
 
     @property
     def places(self) -> Places:

@@ -22,9 +22,7 @@ def get_names(
 ) -> dict[str, Names]:
     """Map the codes of each kind to their names. A code without a name is left out."""
     return {
-        "departments": {
-            code: catalogue.department_names[code] for code in departments or () if code in catalogue.department_names
-        },
+        "departments": {code: name for code in departments or () if (name := catalogue.department_name(code))},
         "regions": {code: places.name_of(code) for code in regions or ()},
         "items": {code: catalogue.name_of(code) for code in items or () if code in catalogue},
         "halls": {code: places.halls[code].name for code in halls or () if code in places.halls},

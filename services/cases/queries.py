@@ -156,7 +156,7 @@ def get_case_file(
             "due": promised,
         },
         "history": history,
-        "item": described | issuing_authority.shown_name(tx.places, item, case.region),
+        "item": described | issuing_authority.shown_name(tx.places, tx.catalogue, item, case.region),
         "documents": documents,
         "result": result_queries.summary(tx, number) if case.decision else None,
         "actions": actions,

@@ -163,7 +163,7 @@ class CasesService(
         described = joint_documents.shown(catalogue, item)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
-            **issuing_authority.shown_name(self.places, item, item.region),
+            **issuing_authority.shown_name(self.places, catalogue, item, item.region),
             "region_name": self.places.name_of(item.region),
             "contacts": contacts_of(self.places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),

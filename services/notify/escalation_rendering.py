@@ -6,7 +6,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from services.notify.domain import Form
-from services.notify.rendering import ItemNames, Text, Topic, as_mail, in_language, mail_words, templates_of
+from services.notify.rendering import (
+    ItemNames,
+    Text,
+    Topic,
+    as_mail,
+    department_label,
+    in_language,
+    mail_words,
+    templates_of,
+)
 
 _OF_SUPERVISORS: Final = "case.escalated"
 _OF_OPERATORS: Final = ("escalated-further", "escalated-unattended")
@@ -70,13 +79,12 @@ def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]
 def _facts(entry: Entry, locale: str) -> Mapping[str, Any]:
     topic, names = entry
     case_state, is_for_operators = topic.case_state, topic.event.endswith(_OF_OPERATORS)
-    department = in_language(case_state.department_name, locale) if case_state else ""
     is_known = topic.event == _OF_SUPERVISORS and case_state is not None
     return {
         "kind": topic.event.partition(".")[0],
         "item": " ".join((in_language(names, locale) or topic.item or "").split()),
         "days": _days_late(entry),
         "officer": case_state.officer if is_known and case_state else "",
-        "department": (department or topic.department) if is_for_operators else "",
+        "department": department_label(topic, locale) if is_for_operators else "",
         "number": (topic.number or "") if is_for_operators else "",
     }

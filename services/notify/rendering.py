@@ -14,6 +14,7 @@ from typing import Any, Final
 from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.util import yaml_files
+from services.notify.city import department_name
 from services.notify.domain import Form
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES
@@ -231,8 +232,8 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
     variables = _facts(topic.case_state or CaseState(""), locale) | {
         "number": topic.number,
         "item": _item_label(topic, locale, names),
-        "department": topic.department,
         "successor": _one_line(in_language(topic.successor_names, locale)) or topic.successor or "",
+        "department": department_label(topic, locale),
         "link": topic.link(base_url),
         "progress": _progress(topic, base_url),
     }
@@ -246,6 +247,13 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         what, _, rest = body.partition("\n\n")
         body = f"{what}\n\n{_helped(topic.event, locale, helper)}\n\n{rest}".rstrip()
     return Text(_one_line(subject), body)
+
+
+def department_label(topic: Topic, locale: str) -> str | None:
+    """Return the name of the department that a message is about, or its code if no name is known."""
+    state = topic.case_state
+    of_case = state.department_name if state and state.department in (None, topic.department) else {}
+    return in_language(department_name(topic.department) or of_case, locale) or topic.department
 
 
 def _item_label(topic: Topic, locale: str, names: ItemNames) -> str:

@@ -10,6 +10,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import MAINLAND, published
 from chassis.domain.case_responses import CaseView
+from chassis.domain.city_follower import CityFollower
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -39,7 +40,7 @@ from services.notify.preferences import digests, topics
 from services.notify.sender.store import count_pending
 
 
-class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
+class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, CityFollower):
     name = "notify"
 
     @on_event(*topics.OF_CASES)

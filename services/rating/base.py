@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
+from pathlib import Path
 
 from chassis.db.database import Session
 from chassis.domain import places_file
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
+from chassis.domain.city_copy import COPY
 from chassis.domain.places import Places
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
@@ -23,7 +26,11 @@ class RatingBase(RegionalService):
 
     @property
     def places(self) -> Places:
-        return Places.of(places_file.read(self.settings.places_file or places_file.SHIPPED_FILE))
+        """The directory that `cases` has announced, unless a places file is set. Until the first announcement, which
+        an upgrade delays, it is the shipped one, as in release 0.4."""
+        if self.settings.places_file is None and COPY.places is not None:
+            return COPY.places
+        return _places_in(self.settings.places_file or places_file.SHIPPED_FILE)
 
     @contextmanager
     def transaction(self) -> Iterator[Transaction]:
@@ -39,6 +46,11 @@ class RatingBase(RegionalService):
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
         calendars = published(self.settings.calendar_file)
         return Transaction(session, actor, clock.now(), calendars, self.settings, self.places)
+
+
+@cache
+def _places_in(file: Path) -> Places:
+    return Places.of(places_file.read(file))
 
 
 rpc_in_transaction = RpcWith(RatingBase.transaction)

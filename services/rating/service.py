@@ -7,6 +7,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
+from chassis.domain.city_follower import CityFollower
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from contracts.envelope import Envelope
@@ -39,6 +40,7 @@ class RatingService(
     PictureEntrypoints,
     RectificationEntrypoints,
     TopicEntrypoints,
+    CityFollower,
 ):
     name = "rating"
 

@@ -75,6 +75,10 @@ EXAMPLE = {
     "answer": "7c9e6679-7425-40de-944b-e07fc1f90ae7",
     "faults": "/valid_until:future",
     "changes": "documents limits",
+    "edition": 1795509000250,
+    "part": 1,
+    "parts": 2,
+    "content": '{"directory":{"departments":[{"code":"housing","name":{"en":"Housing Bureau",',
     "rectification": "k7mn-p3xq-9rtw",
     "sealed": "eyJhbGciOiJFQ0RILUVTIiwiZW5jIjoiQTI1NkdDTSJ9..aXY.c2VhbGVk.dGFn",
 }

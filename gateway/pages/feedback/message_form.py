@@ -15,7 +15,7 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttemp
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error
-from gateway.usecases.message_routing import write_message
+from gateway.usecases.message_routing import list_recipients, write_message
 from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.csrf_and_security_headers import WITH_POSITION
 from gateway.web.page import Page, ThisPage, text_in
@@ -93,17 +93,18 @@ async def _show(
 
 
 async def departments_of(page: Page) -> list[tuple[str, str]]:
-    """Return the code and name of each department that offers an item."""
+    """Return the code and name of each department to which a message can go."""
     found = await page.items.search(ItemSearch(limit=1, facets=True))
     return department_names(page, found.get("facets", {}).get("department", ()))
 
 
 def department_names(page: Page, offered: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
-    """Return the code of each department with its name in the reader's language. `offered` has the departments as
-    `cases` returns them."""
+    """Return the code of each department to which a message can go, with its name in the reader's language. `offered`
+    has those with items, as `cases` returns them."""
+    names = {each["code"]: each["name"] for each in offered}
     return [
-        (each["code"], page.translate.pick(each["name"]) or page.translate.word("department", each["code"]))
-        for each in offered
+        (code, page.translate.pick(names.get(code)) or page.translate.word("department", code))
+        for code in list_recipients(names)
     ]
 
 

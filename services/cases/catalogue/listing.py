@@ -42,14 +42,14 @@ def list_items(
     begin = _behind(found, after) if after else 0
 
     def view(item: ServiceItem) -> dict[str, Any]:
-        bundle = catalogue.bundle_of(item)
-        return item.listed | ({"part_of": bundle} if bundle else {})
+        bundle, name = catalogue.bundle_of(item), catalogue.authority_name(item)
+        return item.listed | ({"department_name": name} if name else {}) | ({"part_of": bundle} if bundle else {})
 
     listed = page(found[begin : begin + size + 1], size, key=lambda item: item.code, view=view)
     response = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
     response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
     response["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
-    return response | ({"facets": _facets(search.items, filters)} if with_facets else {})
+    return response | ({"facets": _facets(catalogue, search.items, filters)} if with_facets else {})
 
 
 def _is_uncertain(search: Search, found: Sequence[ServiceItem]) -> bool:
@@ -79,20 +79,19 @@ def _behind(found: Sequence[ServiceItem], code: str) -> int:
     return index + 1
 
 
-def _facets(items: Sequence[ServiceItem], filters: Filter) -> dict[str, Any]:
+def _facets(catalogue: Catalogue, items: Sequence[ServiceItem], filters: Filter) -> dict[str, Any]:
     """Return for each filter how many items each of its values would leave.
 
     Only the other filters that were chosen limit these numbers.
     """
     of_department = [item for item in items if replace(filters, department=None).matches(item)]
-    names = {item.department: item.description.get("department_name") for item in of_department}
     departments = Counter(item.department for item in of_department)
     kinds = Counter(item.kind for item in items if replace(filters, kind=None).matches(item))
     audiences = [item.description["audience"] for item in items if replace(filters, audience=None).matches(item)]
     online = sum(replace(filters, online=True).matches(item) for item in items)
     return {
         "department": [
-            {"code": code, "name": names[code], "count": count}
+            {"code": code, "name": catalogue.department_name(code), "count": count}
             for code, count in sorted(departments.items(), key=lambda each: (-each[1], each[0]))
         ],
         "kind": [{"code": code, "count": count} for code, count in sorted(kinds.items())],

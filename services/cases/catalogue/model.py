@@ -78,8 +78,7 @@ class ServiceItem:
 
     @cached_property
     def authority_name(self) -> dict[str, str] | None:
-        """The authority's usual name, without its region. It is None for a department that is only known by its
-        code."""
+        """The name that the item itself gives its authority. Readers get `Catalogue.authority_name`."""
         if self.authority == self.department:
             name: dict[str, str] | None = self.description.get("department_name")
             return name
@@ -206,8 +205,7 @@ class ServiceItem:
     @cached_property
     def listed(self) -> dict[str, Any]:
         """The fields that a list of items shows."""
-        listed = {field: self.description[field] for field in _LISTED if field in self.description}
-        return listed | ({"department_name": self.authority_name} if self.authority_name else {})
+        return {field: self.description[field] for field in _LISTED if field in self.description}
 
     @cached_property
     def entry(self) -> Entry:
@@ -276,7 +274,8 @@ class Catalogue:
     Withdrawn items are known by their codes and are in `all`, but in no list and no search.
 
     The search also finds services that other offices handle (`referrals`). `systems` maps the codes of items to the
-    departments' own case systems that get their new cases.
+    departments' own case systems that get their new cases. `declared_names` are the names of the departments in the
+    city's directory, which win over those in items. The service sets them: they change without the items.
     """
 
     def __init__(
@@ -296,6 +295,7 @@ class Catalogue:
         self._public = [item for item in self._items.values() if not item.is_withdrawn]
         self.referrals = referrals
         self.systems = systems
+        self.declared_names: Mapping[str, dict[str, str]] = {}
         self.revision = revision
 
     def __contains__(self, code: object) -> bool:
@@ -322,11 +322,18 @@ class Catalogue:
         """
         return self.get(code).name if code in self else {"zh-Hans": code}
 
+    def department_name(self, code: str) -> dict[str, str] | None:
+        """Return the name of a department in the directory, or else the one that comes with an item."""
+        return self.declared_names.get(code) or self._names_in_items.get(code)
+
     @cached_property
-    def department_names(self) -> dict[str, dict[str, str]]:
-        """The names of departments that come with imported items, by the department's code."""
+    def _names_in_items(self) -> dict[str, dict[str, str]]:
         named = ((item.department, item.description.get("department_name")) for item in self._items.values())
         return {code: name for code, name in named if name}
+
+    def authority_name(self, item: ServiceItem) -> dict[str, str] | None:
+        """Return the name of an item's authority without its region, or None if only its code is known."""
+        return self.declared_names.get(item.authority) or item.authority_name
 
     def counts_once(self, code: str) -> bool:
         """Return whether an item names answers that count only once (`services.cases.duplicate_claims`)."""

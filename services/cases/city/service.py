@@ -13,6 +13,7 @@ from contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.base import CATALOGUE, CITY, CasesBase
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.city import commands, queries
+from services.cases.city.announcement import ANNOUNCER
 from services.cases.city.editing import Editing
 
 
@@ -54,6 +55,8 @@ class CityEntrypoints(CasesBase):
     @timer(interval=POLL_SECONDS, wakes_on="catalogue_revision")
     def refresh_catalogue(self) -> None:
         """Load the city and the catalogue again after a change. The city comes first: the search index has its
-        referrals, and may take long to build."""
+        referrals, and may take long to build. Then announce the city to the other services."""
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
+        # the catalogue may still be older, if another greenlet is loading it
+        ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))

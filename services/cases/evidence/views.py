@@ -134,7 +134,7 @@ def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | No
     """Return the name of the source, or None for a department that is known only by its code."""
     issuer = catalogue.issuer_of(document_kind)
     if issuer is not None:
-        return issuer.authority_name
+        return catalogue.authority_name(issuer)
     issued_by: dict[str, str] | None = catalogue.document_kinds.get(document_kind, {}).get("issuer")
     return issued_by
 

@@ -333,6 +333,15 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE city_announcement (
+    id boolean DEFAULT true NOT NULL,
+    edition bigint NOT NULL,
+    revision bigint NOT NULL,
+    digest text NOT NULL,
+    announced_at timestamp with time zone NOT NULL,
+    CONSTRAINT city_announcement_id_check CHECK (id)
+);
+
 CREATE TABLE city_pictures (
     digest text NOT NULL,
     content bytea NOT NULL
@@ -907,6 +916,7 @@ CREATE TABLE results (
     replaced_by uuid,
     preferred_at timestamp with time zone,
     number_hashes text[],
+    issuer_name jsonb,
     CONSTRAINT results_check CHECK ((valid_until >= issued_on)),
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
@@ -1092,7 +1102,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0085');
+INSERT INTO alembic_version VALUES ('0086');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1168,6 +1178,9 @@ ALTER TABLE ONLY catalogue_revision
 
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY city_announcement
+    ADD CONSTRAINT city_announcement_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY city_pictures
     ADD CONSTRAINT city_pictures_pkey PRIMARY KEY (digest);
@@ -1523,6 +1536,8 @@ CREATE INDEX results_numbers ON results USING gin (number_hashes) WITH (fastupda
 CREATE INDEX results_unread ON results USING btree (id) WHERE ((number_hashes IS NULL) AND (decision = 'approved'::text));
 
 CREATE UNIQUE INDEX results_valid ON results USING btree (number) WHERE (status = 'valid'::text);
+
+CREATE INDEX results_without_issuer ON results USING btree (id) WHERE (issuer_name IS NULL);
 
 CREATE INDEX schedule_calendar ON schedule USING btree (name, COALESCE((((data)::jsonb ->> 'calendar'::text))::integer, 0)) WHERE (name = ANY (ARRAY['case-clock'::text, 'declaration-check'::text, 'evidence-limit'::text]));
 

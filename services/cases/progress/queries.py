@@ -105,6 +105,7 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     own = contact_details.load(tx, cases)
     return {
         case.number: status_view(
+            tx.catalogue,
             case,
             tx.item(case.item, case.item_version),
             correction_requests.get(case.number, ()),
@@ -143,7 +144,7 @@ def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, 
         return case
     item = tx.item(case.item, case.item_version)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
-    return progress_view(case, item, case_store.load_history(tx.session, case.number), promised)
+    return progress_view(tx.catalogue, case, item, case_store.load_history(tx.session, case.number), promised)
 
 
 def _too_many(exceeded: frozenset[rate_limits.Rule]) -> TooManyAttempts:

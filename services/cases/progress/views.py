@@ -12,7 +12,7 @@ from typing import Any, Final
 from chassis.domain.working_days import Calendar, count_days, day_of
 from contracts.correction_reasons import with_reason
 from contracts.encounters import tells_opinion
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.views import time_view
 from services.cases.workflow.case import Case
 from services.cases.workflow.correction_history import REQUESTS
@@ -23,7 +23,9 @@ _OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated"
 """Entries that the progress leaves out, because they only say who works on the case and who was notified."""
 
 
-def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promised: Mapping[str, Any]) -> dict[str, Any]:
+def progress_view(
+    catalogue: Catalogue, case: Case, item: ServiceItem, history: Iterable[Any], promised: Mapping[str, Any]
+) -> dict[str, Any]:
     """Return the progress. `awaited` says who has to act next: `applicant`, `department`, or `nobody` after the end.
     `promised` is the deadline for the applicant."""
     entries = list(history)
@@ -35,7 +37,7 @@ def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promise
         "item": case.item,
         "item_name": item.name,
         "department": case.department,
-        "department_name": (item.authority_name or {}) if case.department == item.department else {},
+        "department_name": _department_name(catalogue, case, item),
         "status": case.status,
         "decision": case.decision,
         "submitted_at": time_view(case.submitted_at),
@@ -80,6 +82,7 @@ def encounters_view(
 
 
 def status_view(
+    catalogue: Catalogue,
     case: Case,
     item: ServiceItem,
     requests: Iterable[Any],
@@ -104,7 +107,7 @@ def status_view(
         "delivery": list(item.procedure.delivery) if case.decision == "approved" else [],
         "valid_until": valid_until.isoformat() if valid_until else None,
         "department": case.department,
-        "department_name": (item.authority_name or {}) if case.department == item.department else {},
+        "department_name": _department_name(catalogue, case, item),
         "assignee": case.officer,
         "handled_by": case.handled_by,
         "appointment": appointment,
@@ -120,6 +123,11 @@ def lateness_view(case: Case, calendar: Calendar, now: datetime, officers: Mappi
     """
     late_days = count_days(calendar, case.due_on, day_of(now)) if case.due_on else 0
     return {"late_days": late_days, "officer": officers.get(case.assignee, "") if case.assignee else None}
+
+
+def _department_name(catalogue: Catalogue, case: Case, item: ServiceItem) -> dict[str, str]:
+    is_own = case.department == item.department
+    return (catalogue.authority_name(item) if is_own else catalogue.department_name(case.department)) or {}
 
 
 def _awaited(case: Case, item: ServiceItem) -> str:

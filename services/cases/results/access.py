@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted
 from services.cases import store as cases
@@ -35,7 +37,8 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
 
 def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
     """Return the authority in whose name a result was issued. `item` is the version under which the case was filed."""
-    return issuer_of(tx.places, item, result.region, result.department)
+    issuer = issuer_of(tx.places, tx.catalogue, item, result.region, result.department)
+    return replace(issuer, name=dict(result.issuer_name)) if result.issuer_name else issuer
 
 
 def require_holder(actor: Actor) -> None:

@@ -98,6 +98,9 @@ class Result:
     status: str = VALID
     ended_at: datetime | None = None
     end_reason: str | None = None
+    issuer_name: Mapping[str, str] | None = field(default=None, compare=False)
+    """The name that the authority had when it issued the result. It is empty if only its code was known, and None in a
+    result of a previous release until the backfill has saved it."""
     region: str = ""
     """The region of the case, which says which office of the authority has issued the result. It is not stored here."""
 

@@ -19,6 +19,7 @@ from services.cases import validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.cross_region.issuing_authority import name_on_results
 from services.cases.results import certificate_replacement_rules, domain, numbering, official_seals, store
 from services.cases.results.certificate_replacement_rules import HeldCertificate
 from services.cases.results.domain import Content, Result
@@ -99,6 +100,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         issued_at=tx.now,
         issued_on=issued_on,
         valid_until=domain.first_end(issued_on, declared, decision_input.granted) if is_granted else None,
+        issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
         region=case.region,
     )
     if is_granted:

@@ -9,7 +9,15 @@ from chassis.runtime.timer import timer
 from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.catalogue import cache
-from services.cases.results import backfill, commands, newer_certificate, official_seals, photos, queries
+from services.cases.results import (
+    backfill,
+    commands,
+    issuer_backfill,
+    newer_certificate,
+    official_seals,
+    photos,
+    queries,
+)
 from services.cases.results.rate_limits import ResultKeys
 
 
@@ -53,8 +61,8 @@ class ResultEntrypoints(CasesBase):
 
     @timer(interval=10)
     def read_older_results(self) -> bool:
-        """Read the approvals of previous releases, whose replicas also decide cases during an upgrade."""
-        return backfill.backfill_older(self.transaction)
+        """Read the results of previous releases, whose replicas also decide cases during an upgrade."""
+        return backfill.backfill_older(self.transaction) | issuer_backfill.name_older(self.transaction)
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:

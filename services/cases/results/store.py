@@ -192,7 +192,9 @@ def insert(
     """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates (`succession`)."""
     encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
-    session.execute(_INSERT, asdict(result) | {"code_hash": hash_code(content.code), "content": encrypted} | position)
+    issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
+    stored = {"code_hash": hash_code(content.code), "content": encrypted}
+    session.execute(_INSERT, asdict(result) | issuer | stored | position)
 
 
 def revoke(session: Session, number: str, reason: str, now: datetime) -> str | None:

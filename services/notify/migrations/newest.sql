@@ -74,6 +74,13 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE city_copy (
+    edition bigint NOT NULL,
+    part integer NOT NULL,
+    parts integer NOT NULL,
+    content text NOT NULL
+);
+
 CREATE TABLE deliveries (
     id uuid NOT NULL,
     event_id uuid NOT NULL,
@@ -228,7 +235,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0030');
+INSERT INTO alembic_version VALUES ('0031');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -244,6 +251,9 @@ ALTER TABLE ONLY bulletins
 
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY city_copy
+    ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
 
 ALTER TABLE ONLY deliveries
     ADD CONSTRAINT deliveries_event_id_recipient_channel_key UNIQUE (event_id, recipient, channel);

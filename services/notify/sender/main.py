@@ -8,8 +8,10 @@ from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
+from chassis.domain.city_copy import COPY
 from chassis.observability import logs
 from contracts import security
+from services.notify import city
 from services.notify.bounces.poller import BounceReader
 from services.notify.bulletins import cross_posts
 from services.notify.channels.base import Connected
@@ -79,6 +81,8 @@ async def run(database: Database, configuration: SenderSettings) -> None:
         if isinstance(provider, Connected):
             provider.start()
     listening.append(asyncio.create_task(run_health_checks(everyone)))
+    await asyncio.to_thread(COPY.reload, database)
+    listening.append(asyncio.create_task(city.follow(database)))
     await sender.serve(configuration.http_host, configuration.http_port)
     for each in listening:
         each.cancel()

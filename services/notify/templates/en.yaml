@@ -161,7 +161,7 @@ events:
   case.escalated-further:
     subject: "Overdue case, please contact the department: {{ item }} ({{ number }})"
     body: |
-      Case {{ number }} ("{{ item }}") of the department {{ department }} is past its promised limit. We told the department, and the case is still not decided.
+      Case {{ number }} ("{{ item }}") of the {{ department }} is past its promised limit. We told the department, and the case is still not decided.
 
       Please contact the department. Operators cannot see the case itself.
 
@@ -169,7 +169,7 @@ events:
   case.escalated-unattended:
     subject: "Overdue case, and no supervisor in {{ department }}: {{ item }} ({{ number }})"
     body: |
-      Case {{ number }} ("{{ item }}") of the department {{ department }} is past its promised limit. A supervisor of the department should follow it up, but nobody there has this role.
+      Case {{ number }} ("{{ item }}") of the {{ department }} is past its promised limit. A supervisor of the department should follow it up, but nobody there has this role.
 
       Please contact the department, and give somebody there the role.
 
@@ -723,14 +723,14 @@ events:
   message.escalated-further:
     subject: "Overdue message, please contact the department ({{ number }})"
     body: |
-      Message {{ number }} to the department {{ department }} was not answered within its limit. We told the department, and there is still no answer.
+      Message {{ number }} to the {{ department }} was not answered within its limit. We told the department, and there is still no answer.
 
       Please contact the department. Operators cannot see the message itself.
 
   message.escalated-unattended:
     subject: "Overdue message, and no supervisor in {{ department }} ({{ number }})"
     body: |
-      Message {{ number }} to the department {{ department }} was not answered within its limit. A supervisor of the department should follow it up, but nobody there has this role.
+      Message {{ number }} to the {{ department }} was not answered within its limit. A supervisor of the department should follow it up, but nobody there has this role.
 
       Please contact the department, and give somebody there the role.
 
@@ -767,7 +767,7 @@ events:
   rectification.escalated-further:
     subject: "Overdue bad rating, please contact {{ department }}{% if item %}: {{ item }}{% endif %}"
     body: |
-      The department {{ department }} has to deal with a bad rating{% if item %} of "{{ item }}"{% endif %}. We told the department that this is overdue, and it has still not acted.
+      The {{ department }} has to deal with a bad rating{% if item %} of "{{ item }}"{% endif %}. We told the department that this is overdue, and it has still not acted.
 
       Please contact the department. Operators cannot see the rating itself.
 
@@ -775,7 +775,7 @@ events:
   rectification.escalated-unattended:
     subject: "Overdue bad rating, and no supervisor in {{ department }}{% if item %}: {{ item }}{% endif %}"
     body: |
-      The department {{ department }} has to deal with a bad rating{% if item %} of "{{ item }}"{% endif %}, and the limit for it has passed. Somebody there should follow it up, but nobody has the role for this.
+      The {{ department }} has to deal with a bad rating{% if item %} of "{{ item }}"{% endif %}, and the limit for it has passed. Somebody there should follow it up, but nobody has the role for this.
 
       Please contact the department, and give somebody there the role.
 

@@ -157,14 +157,14 @@ events:
   case.escalated-further:
     subject: "办件超期，已督办至运维人员：{{ item }}（{{ number }}）"
     body: |
-      部门 {{ department }} 的办件 {{ number }}（“{{ item }}”）已超过承诺办结时限；部门已获提醒，至今仍未办结。
+      {{ department }}的办件 {{ number }}（“{{ item }}”）已超过承诺办结时限；部门已获提醒，至今仍未办结。
 
       请联系该部门。办件内容不向运维人员显示。
 
   case.escalated-unattended:
-    subject: "办件超期，部门 {{ department }} 无人可督办：{{ item }}（{{ number }}）"
+    subject: "办件超期，{{ department }}无人可督办：{{ item }}（{{ number }}）"
     body: |
-      部门 {{ department }} 的办件 {{ number }}（“{{ item }}”）已超过承诺办结时限，应由该部门的主管人员督办，但该部门没有人担任这一角色。
+      {{ department }}的办件 {{ number }}（“{{ item }}”）已超过承诺办结时限，应由该部门的主管人员督办，但该部门没有人担任这一角色。
 
       请联系该部门，并指定人员担任这一角色。
 
@@ -718,14 +718,14 @@ events:
   message.escalated-further:
     subject: "留言超期未答复，已督办至运维人员（{{ number }}）"
     body: |
-      部门 {{ department }} 的留言 {{ number }} 超过期限仍未答复；部门已获提醒，至今没有答复。
+      {{ department }}的留言 {{ number }} 超过期限仍未答复；部门已获提醒，至今没有答复。
 
       请联系该部门。留言内容不向运维人员显示。
 
   message.escalated-unattended:
-    subject: "留言超期未答复，部门 {{ department }} 无人可督办（{{ number }}）"
+    subject: "留言超期未答复，{{ department }}无人可督办（{{ number }}）"
     body: |
-      部门 {{ department }} 的留言 {{ number }} 超过期限仍未答复，应由该部门的主管人员督办，但该部门没有人担任这一角色。
+      {{ department }}的留言 {{ number }} 超过期限仍未答复，应由该部门的主管人员督办，但该部门没有人担任这一角色。
 
       请联系该部门，并指定人员担任这一角色。
 
@@ -760,17 +760,17 @@ events:
 
   # to operators: it is their level
   rectification.escalated-further:
-    subject: "部门 {{ department }} 差评整改超期{% if item %}：{{ item }}{% endif %}"
+    subject: "{{ department }}差评整改超期{% if item %}：{{ item }}{% endif %}"
     body: |
-      有一条差评{% if item %}（“{{ item }}”）{% endif %}等待部门 {{ department }} 处理；部门已获提醒，至今仍未处理。
+      有一条差评{% if item %}（“{{ item }}”）{% endif %}等待{{ department }}处理；部门已获提醒，至今仍未处理。
 
       请联系该部门。评价内容不向运维人员显示。
 
   # to operators: nobody in the department has the role
   rectification.escalated-unattended:
-    subject: "差评整改超期，部门 {{ department }} 无人可督办{% if item %}：{{ item }}{% endif %}"
+    subject: "差评整改超期，{{ department }}无人可督办{% if item %}：{{ item }}{% endif %}"
     body: |
-      有一条差评{% if item %}（“{{ item }}”）{% endif %}等待部门 {{ department }} 处理，期限已过，但该部门没有人担任负责督办的角色。
+      有一条差评{% if item %}（“{{ item }}”）{% endif %}等待{{ department }}处理，期限已过，但该部门没有人担任负责督办的角色。
 
       请联系该部门，并指定人员担任这一角色。
 

@@ -157,14 +157,14 @@ events:
   case.escalated-further:
     subject: "辦件逾期，已督辦至運維人員：{{ item }}（{{ number }}）"
     body: |
-      部門 {{ department }} 的辦件 {{ number }}（「{{ item }}」）已超過承諾辦結時限；部門已獲提醒，至今仍未辦結。
+      {{ department }}的辦件 {{ number }}（「{{ item }}」）已超過承諾辦結時限；部門已獲提醒，至今仍未辦結。
 
       請聯絡該部門。辦件內容不向運維人員顯示。
 
   case.escalated-unattended:
-    subject: "辦件逾期，部門 {{ department }} 無人可督辦：{{ item }}（{{ number }}）"
+    subject: "辦件逾期，{{ department }}無人可督辦：{{ item }}（{{ number }}）"
     body: |
-      部門 {{ department }} 的辦件 {{ number }}（「{{ item }}」）已超過承諾辦結時限，應由該部門的主管人員督辦，但該部門沒有人擔任這一角色。
+      {{ department }}的辦件 {{ number }}（「{{ item }}」）已超過承諾辦結時限，應由該部門的主管人員督辦，但該部門沒有人擔任這一角色。
 
       請聯絡該部門，並指定人員擔任這一角色。
 
@@ -718,14 +718,14 @@ events:
   message.escalated-further:
     subject: "留言逾期未答覆，已督辦至運維人員（{{ number }}）"
     body: |
-      部門 {{ department }} 的留言 {{ number }} 超過期限仍未答覆；部門已獲提醒，至今沒有答覆。
+      {{ department }}的留言 {{ number }} 超過期限仍未答覆；部門已獲提醒，至今沒有答覆。
 
       請聯絡該部門。留言內容不向運維人員顯示。
 
   message.escalated-unattended:
-    subject: "留言逾期未答覆，部門 {{ department }} 無人可督辦（{{ number }}）"
+    subject: "留言逾期未答覆，{{ department }}無人可督辦（{{ number }}）"
     body: |
-      部門 {{ department }} 的留言 {{ number }} 超過期限仍未答覆，應由該部門的主管人員督辦，但該部門沒有人擔任這一角色。
+      {{ department }}的留言 {{ number }} 超過期限仍未答覆，應由該部門的主管人員督辦，但該部門沒有人擔任這一角色。
 
       請聯絡該部門，並指定人員擔任這一角色。
 
@@ -760,17 +760,17 @@ events:
 
   # to operators: it is their level
   rectification.escalated-further:
-    subject: "部門 {{ department }} 差評整改逾期{% if item %}：{{ item }}{% endif %}"
+    subject: "{{ department }}差評整改逾期{% if item %}：{{ item }}{% endif %}"
     body: |
-      有一條差評{% if item %}（「{{ item }}」）{% endif %}等待部門 {{ department }} 處理；部門已獲提醒，至今仍未處理。
+      有一條差評{% if item %}（「{{ item }}」）{% endif %}等待{{ department }}處理；部門已獲提醒，至今仍未處理。
 
       請聯絡該部門。評價內容不向運維人員顯示。
 
   # to operators: nobody in the department has the role
   rectification.escalated-unattended:
-    subject: "差評整改逾期，部門 {{ department }} 無人可督辦{% if item %}：{{ item }}{% endif %}"
+    subject: "差評整改逾期，{{ department }}無人可督辦{% if item %}：{{ item }}{% endif %}"
     body: |
-      有一條差評{% if item %}（「{{ item }}」）{% endif %}等待部門 {{ department }} 處理，期限已過，但該部門沒有人擔任負責督辦的角色。
+      有一條差評{% if item %}（「{{ item }}」）{% endif %}等待{{ department }}處理，期限已過，但該部門沒有人擔任負責督辦的角色。
 
       請聯絡該部門，並指定人員擔任這一角色。
 

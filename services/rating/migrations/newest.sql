@@ -292,6 +292,13 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE city_copy (
+    edition bigint NOT NULL,
+    part integer NOT NULL,
+    parts integer NOT NULL,
+    content text NOT NULL
+);
+
 CREATE TABLE encounter_ratings (
     number text NOT NULL,
     encounter integer NOT NULL,
@@ -738,7 +745,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0022');
+INSERT INTO alembic_version VALUES ('0023');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -771,6 +778,9 @@ ALTER TABLE ONLY calendar_in_force
 
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY city_copy
+    ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
 
 ALTER TABLE ONLY encounter_ratings
     ADD CONSTRAINT encounter_ratings_pkey PRIMARY KEY (number, encounter);

@@ -8,6 +8,8 @@ from datetime import date
 
 import pytest
 
+from chassis.domain.city_copy import COPY
+from chassis.domain.places import Places
 from contracts import security
 from contracts.events import EVENTS
 from gateway.i18n import CATALOGUES
@@ -383,6 +385,17 @@ def test_each_language_has_its_own_quotation_marks() -> None:
 def test_the_inbox_asks_for_an_answer_without_a_day() -> None:
     reminder = render(topic("reminder.answer-due"), "en", NAMES, BASE_URL)
     assert reminder.subject.startswith("We still need something from you:")
+
+
+def test_a_message_names_a_department_as_the_directory_does(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(COPY, "places", Places(departments={"parks": {"zh-Hans": "园林局"}}))
+    about = replace(topic("message.escalated-further"), department="parks")
+    for text in (
+        render(about, "zh-Hans", NAMES, BASE_URL),
+        render_work([(about, NAMES)], "zh-Hans", BASE_URL, "", Form.MAIL),
+    ):
+        assert "园林局" in text.body
+        assert "parks" not in text.subject + text.body
 
 
 @pytest.mark.parametrize("locale", LOCALES)

@@ -17,7 +17,7 @@ from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.progress import rateable_encounters
 from services.cases.results import commands as result_commands
-from services.cases.results import domain, queries
+from services.cases.results import domain, issuer_backfill, queries
 from services.cases.results.rate_limits import VERIFY_IP
 from tests.support.cases.places import read_places
 from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
@@ -302,7 +302,27 @@ def test_a_result_names_the_department_that_decided(office):
     office.act(number, "approve", replace(OFFICER, subject="eve", department="market-regulation"))
     for found in (office.read(number), office.verify(office.read(number)["code"])):
         # the name in the item belongs to another department
-        assert (found["department"], found["department_name"]) == ("market-regulation", {})
+        assert (found["department"], found["department_name"]["zh-Hans"]) == ("market-regulation", "市场监督管理局")
+
+
+def issuer_read(office, number, places):
+    with office.database.transaction() as session:
+        tx = transaction(session, office.citizen, NOW, places=places)
+        return queries.get_result(tx, number, None)["department_name"]["zh-Hans"]
+
+
+@pytest.mark.parametrize("is_of_previous_release", [False, True])
+def test_a_result_keeps_the_name_of_its_authority_when_the_directory_changes(office, is_of_previous_release):
+    number = office.submit()
+    office.act(number, "accept", CLERK)
+    office.act(number, "approve", places=read_places())
+    if is_of_previous_release:
+        with office.database.transaction() as session:
+            session.execute(text("UPDATE results SET issuer_name = NULL WHERE number = :number"), {"number": number})
+            assert issuer_backfill.name_batch(transaction(session, places=read_places())) == 1
+    key = "public-security", "511602"
+    renamed = replace(read_places().issuers[key], name={"zh-Hans": "公安局"})
+    assert issuer_read(office, number, replace(read_places(), issuers={key: renamed})) == "四川省广安市公安局广安区分局"
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ HERE, THERE = "511602", "511603"
 
 def test_the_police_issue_permits_on_which_another_department_works() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(read_places(), item, HERE)
+    issuer = issuer_of(read_places(), shipped(), item, HERE)
     assert (item.department, issuer.authority) == ("civil-affairs", "public-security")
     assert issuer.name == {
         "zh-Hans": "四川省广安市公安局广安区分局",
@@ -28,16 +28,16 @@ def test_the_police_issue_permits_on_which_another_department_works() -> None:
 
 def test_issuer_without_a_directory_entry_has_the_default_name() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(read_places(), item, THERE)
+    issuer = issuer_of(read_places(), shipped(), item, THERE)
     assert (issuer.name or {})["zh-Hans"] == "公安局"
     assert (issuer.official_code, issuer.seal) == (None, None)
 
 
 def test_another_department_decides_in_its_own_name() -> None:
     item = shipped().get("residence-permit")
-    issuer = issuer_of(read_places(), item, HERE, "market-regulation")
+    issuer = issuer_of(read_places(), shipped(), item, HERE, "market-regulation")
     assert (issuer.name or {})["zh-Hans"] == "广安市广安区市场监督管理局"
-    assert issuer_of(read_places(), item, THERE, "market-regulation").name is None
+    assert issuer_of(read_places(), shipped(), item, THERE, "housing").name is None
 
 
 def test_issuing_only_authority_is_no_transfer_target() -> None:

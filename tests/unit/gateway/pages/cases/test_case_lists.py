@@ -176,10 +176,7 @@ def workbook_of(*pages: list[dict[str, Any]], language: str = "en") -> tuple[Fak
         cursor: {"items": page, "next": cursors[n + 1]}
         for n, (cursor, page) in enumerate(zip(cursors, pages, strict=False))
     }
-    names = {
-        "departments": {"civil-affairs": {"zh-Hans": "民政局", "en": "Civil Affairs"}},
-        "regions": {"511602": NAME},
-    }
+    names = {"departments": {}, "regions": {"330102": NAME}}
     answers = {
         "cases.get_end_of_case_rows": {"next": None},
         "cases.list_case_rows": lambda _, cursor, __: listed[cursor],
@@ -219,7 +216,11 @@ def test_workbook_is_translated_and_has_date_cells() -> None:
     assert row["Case number"] == NUMBER
     assert row["Service"] == NAME["en"]
     assert (row["Status"], row["Time limit"], row["Where it was submitted"]) == ("Approved", "Overdue", "hall")
-    assert (row["Department"], row["Handled by"], row["Region"]) == ("Civil Affairs", "unknown", NAME["en"])
+    assert (row["Department"], row["Handled by"], row["Region"]) == (
+        "Civil Affairs",
+        "unknown",
+        "Guang'an District, Sichuan",
+    )
     # these are the region's days, not those of UTC
     assert row["Decided on"].isoformat() == "2026-12-31T00:00:00"
     assert row["Submitted"].isoformat() == "2026-12-21T07:30:00"
@@ -229,11 +230,13 @@ def test_workbook_is_translated_and_has_date_cells() -> None:
     assert (row["办件编号"], row["部门"]) == (NUMBER, "民政局")
 
 
-def test_a_workbook_of_many_pages_asks_for_each_name_once() -> None:
+def test_a_workbook_of_many_pages_asks_once_for_a_region_outside_the_directory() -> None:
     of_previous_release = {name: value for name, value in WHOLE.items() if name != "decided_at"}
-    rpc, rows = workbook_of([WHOLE] * 3, [of_previous_release, WHOLE | {"region": "511603"}])
-    assert [row["Decided on"] is None for row in rows] == [False, False, False, True, False]
-    assert rpc.of("cases.get_names") == [(["civil-affairs", "unknown"], ["511602"]), ([], ["511603"])]
+    outside = WHOLE | {"region": "330102"}
+    rpc, rows = workbook_of([WHOLE] * 3, [of_previous_release, outside], [outside])
+    assert [row["Decided on"] is None for row in rows] == [False, False, False, True, False, False]
+    assert rows[-1]["Region"] == NAME["en"]
+    assert rpc.of("cases.get_names") == [([], ["330102"])]
 
 
 def test_case_list_page_passes_the_officers_name_to_the_service() -> None:

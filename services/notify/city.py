@@ -1,0 +1,33 @@
+"""The site settings and the names of departments, from this process' copy of the city."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+
+from chassis.db.database import Database
+from chassis.domain.city_copy import COPY, POLL_SECONDS
+from chassis.util.poll_intervals import scaled
+from contracts.city import Site, Text
+
+log = logging.getLogger(__name__)
+
+
+def current_site() -> Site:
+    """Return the site settings, without the privacy notice. They are empty until `cases` has announced them."""
+    return COPY.site or {}
+
+
+def department_name(code: str | None) -> Text:
+    """Return the name of a department in all languages. It is empty if the directory has none."""
+    return COPY.places.departments.get(code or "", {}) if COPY.places else {}
+
+
+async def follow(database: Database) -> None:
+    """Poll the copy in a process that is no Nameko service, until this task is cancelled."""
+    while True:
+        await asyncio.sleep(scaled(POLL_SECONDS))
+        try:
+            await asyncio.to_thread(COPY.reload, database)
+        except Exception:
+            log.exception("the copy of the directory cannot be read; trying again")

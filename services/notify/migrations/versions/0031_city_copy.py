@@ -1,0 +1,16 @@
+"""Add the copy of the city's directory and site settings."""
+
+from alembic import op
+
+from chassis.tables import create_city_copy
+
+revision = "0031"
+down_revision = "0030"
+
+
+def upgrade() -> None:
+    create_city_copy(op)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE city_copy")
