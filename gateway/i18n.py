@@ -33,7 +33,6 @@ _TRADITIONAL = ("zh-hant", "zh-tw", "zh-hk", "zh-mo")
 _IN_DIRECTORY = {
     "department": CurrentCity.department_name,
     "hall": CurrentCity.hall_name,
-    "hall-name": CurrentCity.hall_name,
     "region": CurrentCity.region_name,
 }
 

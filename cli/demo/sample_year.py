@@ -57,6 +57,7 @@ _IS_COUNTED: Final = text(
 
 
 _LAST_FILED: Final = text("SELECT max(submitted_at) FROM cases WHERE applicant = ANY (:accounts)")
+_FORGET_ISSUERS: Final = text("UPDATE results SET issuer_name = NULL WHERE holder = ANY (:accounts)")
 _HAVE_WRITTEN: Final = text("SELECT EXISTS (SELECT FROM matters WHERE kind = 'message' AND asker = ANY (:accounts))")
 
 
@@ -102,6 +103,8 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
             now = clock.now()
             last = event_history.after(day_of(now).replace(day=1), -1)
             Year(cases_transaction(session, catalogue, now), people, staff, last, store.write).play()
+            # this process has no directory, so `cases` names the authorities of these results (`issuer_backfill`)
+            session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
     return last
 
 

@@ -167,7 +167,7 @@ def _item(translate: Catalogue, each: Listed, names: Listed) -> str:
 
 
 def _hall(translate: Catalogue, each: Listed) -> str | None:
-    return translate.word("hall-name", each["hall"]) if each["hall"] else None
+    return translate.word("hall", each["hall"]) if each["hall"] else None
 
 
 def _day(iso: str | None) -> date | None:
