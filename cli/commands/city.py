@@ -10,13 +10,39 @@ import yaml
 
 from chassis.domain import directory_errors
 from chassis.domain.places_file import InvalidPlacesFile
+from cli.commands import city_workbook
 from cli.common import city_context
 from services.cases.city import places_file_transfer
 
 
 @click.group()
 def city() -> None:
-    """Import and export regions, departments, offices and halls."""
+    """Import and export regions, departments, offices, halls and staff."""
+
+
+city.add_command(city_workbook.template)
+
+
+@city.command("import")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.option("--dry-run", is_flag=True, help="Only show the differences and errors.")
+@click.option("--disable-missing", is_flag=True, help="Disable the staff who are not in the workbook.")
+@click.option("--list-all", is_flag=True, help="List every difference, also if there are thousands.")
+@click.option("--yes", is_flag=True, help="Do not ask at a terminal.")
+def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, yes: bool) -> None:
+    """Import a workbook with regions, departments, halls and staff, or a places file (.yaml).
+
+    The differences are shown first. If there is an error, nothing is saved. Run it again to finish an interrupted
+    import. What is not in the workbook stays, and operators and auditors are never changed.
+    """
+    if file.suffix.lower() not in (".yaml", ".yml"):
+        city_workbook.import_workbook(
+            file, dry_run=dry_run, disable_missing=disable_missing, yes=yes, list_all=list_all
+        )
+    elif disable_missing:
+        raise click.UsageError("a places file has no staff, so --disable-missing cannot be used with it")
+    else:
+        import_places_file(file, dry_run)
 
 
 @city.command()

@@ -24,6 +24,7 @@ UPLOADS = re.compile(
     r"|/department/bulletins/[^/]+/files"
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
+    r"|/operator/city/workbook(/import)?"
 )
 """Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
 themselves."""

@@ -46,15 +46,16 @@ class Table:
     is_hidden: bool = False
 
 
-def tables(content: bytes) -> Iterator[Table]:
+def tables(content: bytes, *, shows_errors: bool = False) -> Iterator[Table]:
     """Yield every possible reading of the file: each sheet of a workbook, or the text with each separator.
 
-    Raise `BrokenTable` if the file cannot be read at all.
+    A formula of Excel that has no result is an empty cell, or with `shows_errors` an error such as `#N/A`. Raise
+    `BrokenTable` if the file cannot be read at all.
     """
     if len(content) > MAX_BYTES:
         raise BrokenTable(0, f"the file has more than {MAX_BYTES:,} bytes; split the list")
     if content.startswith(_WORKBOOKS):
-        for name, rows in _sheets(content):
+        for name, rows in _sheets(content, shows_errors):
             yield Table(_rows(rows or iter(())), is_text=False, name=name, is_hidden=rows is None)
         return
     try:
@@ -83,15 +84,17 @@ def _lines(encoded: bytes, separator: str) -> Iterator[Row]:
         raise BrokenTable(line + 1, f"this is not valid CSV: {error}") from error
 
 
-def _sheets(content: bytes) -> Iterator[Sheet]:
+def _sheets(content: bytes, shows_errors: bool) -> Iterator[Sheet]:
     with _translate_errors():
         if content.startswith(b"PK"):
             packed = zipfile.ZipFile(io.BytesIO(content))
             _require_small(packed)
-            for kind in (xlsx_reader, ods_reader):
-                if kind.is_one(packed):
-                    yield from kind.sheets(packed)
-                    return
+            if xlsx_reader.is_one(packed):
+                yield from xlsx_reader.sheets(packed, shows_errors=shows_errors)
+                return
+            if ods_reader.is_one(packed):
+                yield from ods_reader.sheets(packed)
+                return
         book = CalamineWorkbook.from_filelike(io.BytesIO(content))
         for sheet in book.sheets_metadata:
             is_visible = sheet.visible == SheetVisibleEnum.Visible

@@ -51,6 +51,7 @@ class _Shared(NamedTuple):
 
     texts: list[str]
     formats: dict[str, Format]
+    shows_errors: bool
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -66,7 +67,7 @@ def is_one(packed: zipfile.ZipFile) -> bool:
     return any(map(_names(_MAIN_PART), packed.namelist()))
 
 
-def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
+def sheets(packed: zipfile.ZipFile, *, shows_errors: bool = False) -> Iterator[Sheet]:
     """Yield each sheet.
 
     Raise one of `DAMAGED` if the workbook cannot be read.
@@ -82,7 +83,8 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
         for each in _elements(packed, part, "sst", "si")
     ]
     styles = next((part for kind, part in parts.values() if kind == "styles"), "")
-    shared = _Shared(texts, _formats(packed, styles) if any(map(_names(styles), packed.namelist())) else {})
+    formats = _formats(packed, styles) if any(map(_names(styles), packed.namelist())) else {}
+    shared = _Shared(texts, formats, shows_errors)
     for sheet in list(_elements(packed, _MAIN_PART, "sheets", "sheet")):
         kind, part = parts[next((value for name, value in sheet.items() if name.endswith("}id")), "")]
         if kind == "worksheet":
@@ -141,7 +143,9 @@ def _text_of_cell(cell: Element, shared: _Shared) -> str:
         if part.tag.endswith("}v"):
             value = part.text
     if value is None or kind == "e":
-        return ""
+        # programs that write a formula without computing it give it no value. An empty result has the kind `str`
+        has_failed = kind == "e" or (kind == "n" and any(part.tag.endswith("}f") for part in cell))
+        return value or "#N/A" if shared.shows_errors and has_failed else ""
     if kind == "s":
         return shared.texts[int(value)]
     if kind == "n":

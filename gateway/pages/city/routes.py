@@ -2,6 +2,6 @@
 
 from typing import Final
 
-from gateway.pages.city import overview
+from gateway.pages.city import overview, workbook
 
-ROUTERS: Final = (overview.router,)
+ROUTERS: Final = (overview.router, workbook.router)

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from chassis.db import change_log
 from chassis.runtime.rpc import rpc
 from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput
@@ -47,7 +48,9 @@ class StaffEntrypoints(IdentityBase):
     def list_staff_for_sheet(self, session: str) -> list[ListedStaff]:
         with self._transaction() as tx:
             require_present_operator(tx, session)
-            return queries.list_for_sheet(tx.session)
+            staff = queries.list_for_sheet(tx.session)
+            change_log.record(tx.session, "staff", "workbook", f"downloaded ({len(staff):,} people)", tx.actor.subject)
+            return staff
 
     @rpc
     def import_staff(

@@ -105,6 +105,7 @@ KEY_PREFIXES = (
     "doubt.", "receipt.handed-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.",
+    "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
 )  # fmt: skip
 """The beginnings of keys of translations that end with a code, such as that of a status. Tests below check that all of

@@ -9,7 +9,7 @@ import pytest
 
 from gateway.rpc_methods import cases, identity
 
-_FORBIDDEN = {"services", "nameko", "eventlet", "sqlalchemy", "xlsxwriter"}
+_FORBIDDEN = {"services", "nameko", "eventlet", "sqlalchemy", "xlsxwriter", "python_calamine"}
 
 
 @pytest.mark.slow

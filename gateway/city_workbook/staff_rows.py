@@ -1,0 +1,47 @@
+"""Turns the rows of staff into what `identity` imports: roles, departments and halls as codes."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from chassis.util.spreadsheets.cells import word
+from contracts.city import InUse
+from gateway.city_workbook import values
+from gateway.city_workbook.layout import ROLES
+from gateway.city_workbook.names import Names, name_of
+from gateway.city_workbook.plan import Plan
+from gateway.city_workbook.reading import Row
+
+_ROLE_OF: Final = {spelling: role for role, words in ROLES.items() for spelling in (role, *words)}
+_KINDS: Final = {"department": "departments", "hall": "halls"}
+
+
+def add(plan: Plan, rows: list[Row], names: Names, in_use: InUse) -> None:
+    used = {"departments": set(in_use["departments"]), "halls": set(in_use["halls"])}
+    for kind, codes in used.items():
+        entries = names.of[kind].entries
+        plan["names"] |= {f"{kind}/{code}": name_of(entry) for code, entry in entries.items()}
+        closed = [code for code, entry in entries.items() if entry.get("closed")]
+        plan["unavailable"] += [f"{kind}/{code}" for code in (*closed, *sorted(codes - entries.keys()))]
+    for row in rows:
+        person: Any = {"row": len(plan["staff"]), "name": values.plain_name(row["name"]), "roles": _roles(row)}
+        texts = {key: values.code_in(row, key) for key in ("username", "staff_number", "phone") if row[key]}
+        texts["email"] = "" if values.is_nothing(row["email"]) else row["email"].removeprefix("mailto:")
+        for key, kind in _KINDS.items():
+            typed = row[key]
+            if typed and not values.is_nothing(typed):
+                texts[key] = typed if typed in used[kind] else values.resolve(row, key, kind, typed, names) or ""
+        if absent := [key for key in _KINDS if key not in plan["columns"][row.origin["sheet"]]]:
+            person["keeps"] = absent
+        plan["staff"].append(person | {key: text for key, text in texts.items() if text})
+        plan["staff_origins"].append(row.origin)
+
+
+def _roles(row: Row) -> list[str]:
+    typed = row["roles"].replace("兼", "、").replace("和", "、")
+    words = [typed] if word(typed) in _ROLE_OF else [each for part in values.parts_of(typed) for each in part.split()]
+    for each in words:
+        if word(each) not in _ROLE_OF:
+            row.refuse("roles", "unknown-role", typed=each)
+    # a row without a role is refused already. With this one, `identity` checks its other cells
+    return list(dict.fromkeys(_ROLE_OF[word(each)] for each in words if word(each) in _ROLE_OF)) or ["clerk"]
