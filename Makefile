@@ -2,6 +2,7 @@
 #
 #   ONEHALL_PORT=9000 make run     another port for the gateway; all other ports follow from it
 #   ONEHALL_STATE=/data make up    another folder for databases, mails, logs and settings than var/
+#   ONEHALL_DEMO=off make run      an empty platform for your own city, and a link that creates its first operator
 #   ONEHALL_REPLICAS=2 make up     two processes of each service
 #   make run OBSERVE=1             Prometheus and Alertmanager beside it, if they are installed
 #   make test ARGS="-k inbox -x"   every test that these arguments choose, slow ones included

@@ -32,6 +32,7 @@ MODULES = {
     "demo": "cli.demo.command",
     "doctor": "cli.doctor.command",
     "events": "cli.commands.events",
+    "init": "cli.commands.init",
     "key": "cli.commands.keys",
     "offline": "cli.offline.command",
     "partner": "cli.commands.partners",

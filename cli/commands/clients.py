@@ -246,6 +246,11 @@ def platform() -> None:
     creates the client of the kiosk), ONEHALL_HALL_CLIENT_SECRET and ONEHALL_APP_PAGES_CLIENT_SECRET are optional. Run
     this again after you change a secret or ONEHALL_BASE_URL. Other settings of these clients stay as they are.
     """
+    click.echo(f"created or updated: {', '.join(save_platform_clients())}")
+
+
+def save_platform_clients() -> tuple[str, ...]:
+    """Create or update the platform's own clients with the secrets from the settings, and return their names."""
     settings = operator_settings()
     given = {
         "notify": settings.notify_client_secret,
@@ -259,4 +264,4 @@ def platform() -> None:
     with identity_database().transaction() as session:
         made = commands.save_platform_clients(session, settings.base_url, secrets)
         note_change(session, "client", ", ".join(made), "created or updated with the secrets from the settings")
-    click.echo(f"created or updated: {', '.join(made)}")
+    return made

@@ -10,6 +10,7 @@ import click
 
 from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
+from chassis.util.state_folder import state_folder
 from cli.common.settings_and_databases import operator_settings
 from cli.demo import production_guard
 from cli.demo.mailbox import SUBFOLDERS, Mailbox
@@ -21,8 +22,11 @@ _yes_option = click.option(
 
 
 @click.group()
-def demo() -> None:
+@click.pass_context
+def demo(context: click.Context) -> None:
     """The demo of a local platform: its accounts, and its stories."""
+    if context.invoked_subcommand != "mails":
+        production_guard.require_demo()
 
 
 @demo.command()
@@ -102,11 +106,14 @@ def play(is_meant: bool) -> None:
 
 
 @demo.command()
-@click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
+@click.argument(
+    "folder", type=click.Path(exists=True, file_okay=False, path_type=Path), default=lambda: state_folder() / "mail"
+)
 def mails(folder: Path) -> None:
     """Print the emails that a local platform has stored in FOLDER, oldest first.
 
-    A local platform sends no email to anybody. The folder is var/mail, or /tmp/mail in Compose's `mail-sink`.
+    A local platform sends no email to anybody. Without FOLDER, it is that of this machine's platform. In Compose's
+    `mail-sink`, it is /tmp/mail.
     """
     if missing := [subfolder for subfolder in SUBFOLDERS if not (folder / subfolder).is_dir()]:
         raise click.ClickException(f"{folder} is not a folder of emails: it has no folder `{missing[0]}`")

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 import click
 
+from chassis.config import demo_mode
 from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 
@@ -27,6 +28,16 @@ IS_REAL: Final = {
         """,
 }
 """Queries that check whether a database has people or cases, and nothing of the demo."""
+
+
+def require_demo() -> None:
+    """Raise `ClickException` if the platform is a local one that was started with `ONEHALL_DEMO=off`."""
+    values = {**({} if "ONEHALL_ENVIRONMENT" in os.environ else local_environment()), **os.environ}
+    if values.get("ONEHALL_ENVIRONMENT") == "local" and not demo_mode.is_demo(values):
+        raise click.ClickException(
+            "this platform runs with ONEHALL_DEMO=off, so it gets nothing of the demo: start one for the demo with "
+            "another ONEHALL_STATE"
+        )
 
 
 def require_test_platform(*names: str) -> None:

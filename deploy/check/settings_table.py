@@ -49,6 +49,11 @@ OF_NO_CLASS = (
         "folder of a local platform; replicas of each service there; where a test stops a process",
     ),
     (
+        ("ONEHALL_DEMO",),
+        "local runs",
+        "`off` starts a new local platform [without the demo](docs/develop/local.md#without-the-demo)",
+    ),
+    (
         ("ONEHALL_POLL_SCALE",),
         "tests",
         "a factor from 0.01 to 1000 for the polling intervals that tests wait for. Refused in production",

@@ -22,6 +22,7 @@ _WORK: Final = (
     ({"operator"}, "/operator/staff", "operator.title"),
     ({"operator"}, "/operator/city", "city.title"),
     ({"operator"}, "/operator/texts", "texts.title"),
+    ({"operator"}, "/operator/checklist", "checklist.title"),
     ({"auditor"}, "/auditor/", "auditor.title"),
 )
 """The work pages of staff, each with the roles that it is for, its path, and the key of its title. After signing in,
@@ -35,6 +36,9 @@ Entry = tuple[str, str]
 
 def start_of(actor: Actor, *, has_hall: bool) -> str:
     """Return the page that people see first after signing in, if they have not asked for another one."""
+    if actor.has_role("operator"):
+        # this path decides between the checklist and their first work page
+        return "/operator/"
     return next((path for path, _ in _work_of(actor, has_hall=has_hall)), "/")
 
 

@@ -148,7 +148,7 @@ def status(platform: Platform) -> None:
     for note in notes(platform):
         # print the notes to standard error, because scripts read the table from standard output
         click.echo(note, err=True)
-    if sys.stdout.isatty():
+    if sys.stdout.isatty() and platform.is_demo:
         # print this only for people at a terminal, because scripts read the table
         print_line(f"\n{for_departments(platform)}{for_case_systems()}")
     sys.exit(0 if healthy else 1)
@@ -199,6 +199,11 @@ def _interrupt(_number: int, _frame: FrameType | None) -> NoReturn:
 @_of_platform
 def demo(platform: Platform) -> None:
     """Play the demo's stories. If no platform is running, one is started for them."""
+    if not platform.is_demo:
+        raise Failure(
+            "{folder} holds a platform without the demo: set ONEHALL_STATE to a new folder for the demo",
+            folder=platform.state.folder,
+        )
     # `up` returns False if another command has started the platform while this one waited
     started_here = not platform.is_running() and platform.up()
     if not started_here:

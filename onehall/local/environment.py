@@ -4,6 +4,7 @@ the settings that the user has given."""
 from __future__ import annotations
 
 import base64
+import hmac
 import json
 import secrets
 from collections.abc import Mapping
@@ -11,6 +12,7 @@ from urllib.parse import urlsplit
 
 from contracts import broker_accounts
 from contracts.topology import SERVICES
+from onehall.local import demo_switch
 from onehall.local.fakes import evidence_registries, population_registry, seal_service, sms_provider
 from onehall.local.state import State
 
@@ -154,14 +156,8 @@ def make_environment(
         "ONEHALL_SMTP_PORT": str(ports["smtp"]),
         "ONEHALL_MAIL_FROM": "no-reply@onehall.example",
         "ONEHALL_LETTERS": "true",
-        "ONEHALL_PLACE_NAME": _PLACE_NAME,
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
-        # the URL of the demo's registers of evidence, which `onehall demo seed` saves in the database
-        "ONEHALL_DEMO_REGISTERS_URL": f"http://{HOST}:{ports['registry']}",
-        # the URL of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
-        "ONEHALL_DEMO_LOGINS_URL": f"http://{HOST}:{ports['logins']}",
-        "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
         "ONEHALL_SEAL_SECRET": seal_service.SECRET,
         # Authlib refuses OAuth over plain HTTP without this variable. It is set only for a local platform, where
@@ -171,7 +167,27 @@ def make_environment(
     if uses_private_sms(given):
         environment |= sms_provider.SETTINGS | {"ONEHALL_SMS_URL": f"http://{HOST}:{ports['sms']}"}
     environment |= _broker_urls(ports, secret, given) | _service_urls(ports, secret)
+    environment |= _of_demo(ports) if demo_switch.is_demo(secret, given) else _without_demo(secret)
     return environment | dict(given)
+
+
+def _of_demo(ports: Mapping[str, int]) -> dict[str, str]:
+    return {
+        "ONEHALL_PLACE_NAME": _PLACE_NAME,
+        # the URL of the demo's registers of evidence, which `onehall demo seed` saves in the database
+        "ONEHALL_DEMO_REGISTERS_URL": f"http://{HOST}:{ports['registry']}",
+        # the URL of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
+        "ONEHALL_DEMO_LOGINS_URL": f"http://{HOST}:{ports['logins']}",
+        "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
+    }
+
+
+def _without_demo(secret: Mapping[str, str]) -> dict[str, str]:
+    """The clients of the pages get secrets of their own, because everybody knows that of the demo. They are derived
+    from a stored one, so that the demo's file of secrets needs none of them."""
+    names = (f"ONEHALL_{client}_CLIENT_SECRET" for client in ("WEB", "HALL", "APP_PAGES"))
+    own = {name: hmac.digest(secret["rpc"].encode(), name.encode(), "sha256").hex() for name in names}
+    return {"ONEHALL_DEMO": "off", **own}
 
 
 def broker_account(

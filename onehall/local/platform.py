@@ -15,7 +15,7 @@ from typing import Any
 
 from contracts import broker_accounts
 from contracts.topology import SERVICES
-from onehall.local import broker, database, health_check, monitoring
+from onehall.local import broker, database, demo_switch, health_check, monitoring
 from onehall.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from onehall.local.environment import (
     NONE_IF_EMPTY,
@@ -74,6 +74,12 @@ class Platform:
             if name in SET_BY_YOU and (value or name in NONE_IF_EMPTY)
         }
         self.stopwatch = Stopwatch(print_line)
+        self.first_operator_link: str | None = None
+        """The link that `up` has made for a platform without the demo, if it has no operator yet."""
+
+    @property
+    def is_demo(self) -> bool:
+        return demo_switch.is_demo(self.secret, self._given)
 
     @property
     def has_own_databases(self) -> bool:
@@ -132,7 +138,9 @@ class Platform:
             self._await_database()
             self.migrate()
             ours = [program for program in self.programs if program.stage >= RELAYS]
-            if not self.state.seeded.exists():
+            if not self.is_demo:
+                self._init()
+            elif not self.state.seeded.exists():
                 self._seed()
             self._await_broker(concurrently=before_broker(ours))
             with self.stopwatch.phase("relays, services and gateway ready"):
@@ -224,6 +232,13 @@ class Platform:
             self._run("demo-seed", ["cli", "demo", "seed"], "the demo accounts cannot be created; read {log}")
             self.state.seeded.touch()
 
+    def _init(self) -> None:
+        with self.stopwatch.phase("the platform's own clients ready"):
+            # the link must not be in a log
+            printed = self._run("init", ["cli", "init"], "the clients cannot be created; read {log}", is_secret=True)
+            self.first_operator_link = printed.strip() or None
+            self.state.seeded.touch()
+
     @contextmanager
     def _starting(self) -> Iterator[bool]:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
@@ -241,6 +256,7 @@ class Platform:
 
     def _launch(self) -> None:
         with self.stopwatch.phase("state folder and supervisor ready"):
+            demo_switch.settle(self.state, self.secret, self._given)
             self._supervisor.shut_down()  # left by a killed supervisor
             self.state.create_socket_folder()
             health_check.require_free(self._listening())
@@ -318,9 +334,9 @@ class Platform:
             raise LookupError(f"no process {name} runs here; there are {sorted(self.ports)}")
         return found
 
-    def _run(self, name: str, module: list[str], error_message: str) -> None:
+    def _run(self, name: str, module: list[str], error_message: str, *, is_secret: bool = False) -> str:
         """Run a Python module until it ends, and write its output to the log file `<name>.log`. If it fails, raise
-        `Failure` with the text `error_message`."""
+        `Failure` with the text `error_message`. If its standard output `is_secret`, it is returned instead."""
         log = self.state.log / f"{name}.log"
         with log.open("wb") as output:
             done = subprocess.run(
@@ -328,12 +344,13 @@ class Platform:
                 cwd=ROOT,
                 env=dict(os.environ) | self._settings | self.environment,
                 stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=subprocess.STDOUT,
+                stdout=subprocess.PIPE if is_secret else output,
+                stderr=output,
                 check=False,
             )
         if done.returncode:
             raise Failure(error_message, log=log)
+        return done.stdout.decode() if is_secret else ""
 
     def _write_configuration(self) -> None:
         text = supervisor_configuration(self.state, self.programs, self.secret["supervisor"])

@@ -57,7 +57,8 @@ class State:
 
     @property
     def seeded(self) -> Path:
-        """An empty file. It exists if the demo accounts were created since the last start."""
+        """An empty file. It exists if the demo accounts, or else the platform's own clients, were created since the
+        last start."""
         return self.folder / "seeded"
 
     @property

@@ -50,9 +50,24 @@ def startup_summary(platform: Platform) -> str:
     listing = "".join(
         f"  {names[name]}{' ' * (15 - display_width(names[name]))}{value}\n" for name, value in lines.items()
     )
-    demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
     running = translate("OneHall is running.")
-    return f"\n{running}\n\n{listing}\n{demo}\n{for_departments(platform)}{for_case_systems()}"
+    return f"\n{running}\n\n{listing}\n{_of_demo(platform) if platform.is_demo else _for_operators(platform)}"
+
+
+def _of_demo(platform: Platform) -> str:
+    demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
+    return f"{demo}\n{for_departments(platform)}{for_case_systems()}"
+
+
+def _for_operators(platform: Platform) -> str:
+    if platform.first_operator_link is None:
+        where = translate("This platform has no demo data. Its operators sign in at {base}/login/start")
+        return where.format(base=platform.environment["ONEHALL_BASE_URL"]) + "\n"
+    use = translate(
+        "This platform has no demo data, and no operator yet. Open this link to create one. It works once, for 24 "
+        "hours:"
+    )
+    return f"{use}\n  {platform.first_operator_link}\n"
 
 
 def for_departments(platform: Platform) -> str:

@@ -18,6 +18,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
+from contracts.readiness import CatalogueReadiness
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints
@@ -28,7 +29,7 @@ from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
-from services.cases.catalogue import home_page, listing, withdrawal
+from services.cases.catalogue import home_page, listing, readiness, withdrawal
 from services.cases.catalogue.model import Filter
 from services.cases.city.service import CityEntrypoints
 from services.cases.consultations import commands as consultations
@@ -142,6 +143,11 @@ class CasesService(
     def get_guide(self) -> dict[str, Any]:
         """Return what the home page shows everybody (`catalogue.guide`)."""
         return home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
+
+    @rpc
+    def get_catalogue_readiness(self) -> CatalogueReadiness:
+        with self.transaction() as tx:
+            return readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
 
     @rpc
     def get_offered_at(self, channel: str) -> dict[str, Any]:

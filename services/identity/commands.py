@@ -27,6 +27,7 @@ from services.identity.form_recovery import store as unsent_store
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.mandate_requests import store as request_store
+from services.identity.new_platform import store as first_operator_store
 from services.identity.oauth import signing_keys
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.clients import registration_store
@@ -154,6 +155,7 @@ _REMOVERS = (
     registrations_under_way.remove_expired,
     unsent_store.remove_expired,
     upstream_store.remove_expired,
+    first_operator_store.remove_expired,
     sessions.remove_old_notices,
     signing_keys.remove_retired,
     cooldown_keys.prune,

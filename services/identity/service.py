@@ -29,6 +29,7 @@ from services.identity.form_recovery.service import FormRecoveryEntrypoints
 from services.identity.login.service import SignInEntrypoints
 from services.identity.mandate_requests.service import MandateRequestEntrypoints
 from services.identity.mandates.service import MandateEntrypoints
+from services.identity.new_platform.service import NewPlatformEntrypoints
 from services.identity.notices import store as notices
 from services.identity.oauth.service import ProtocolEntrypoints
 from services.identity.otp.service import CodeEntrypoints
@@ -79,6 +80,7 @@ class IdentityService(
     SessionEntrypoints,
     SignInEntrypoints,
     StaffEntrypoints,
+    NewPlatformEntrypoints,
     FormRecoveryEntrypoints,
     WebSessionEntrypoints,
 ):

@@ -437,6 +437,8 @@ secret:
   - GET /verify/{code}
   - GET /recover/link/{code}
   - GET /join/{code}
+  - GET /first-operator/{code}
+  - POST /first-operator/{code}
   - GET /not-me/{code}
   - GET /unsubscribe/{token}
   - POST /unsubscribe/{token}

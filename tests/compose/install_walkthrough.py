@@ -34,7 +34,7 @@ from tests.support.servers.processes import running, wait_until
 BASE = "http://127.0.0.1:8000"
 PASSWORD = f"{secrets.token_hex(6)} {secrets.token_hex(4)}"
 CITIZEN = f"{secrets.token_hex(6)}@example.org"
-ITEM = "residence-permit"
+ITEM = "residence-permit-330102"
 
 
 def filled_in() -> dict[str, str]:
@@ -80,26 +80,31 @@ class FirstHour:
         give_certificate(folder / "own").cert_pem.write_to_path(self.authorities)
         self.composed = Composed(folder, self.variables)
         self.citizen = httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30)
+        self.link = ""
 
     def start(self) -> None:
         self.composed.up(self.variables)
 
-    def make_clients_and_an_operator(self) -> None:
+    def make_clients_and_a_link(self) -> None:
         made = self._onehall("client", "platform")
         assert "notify, web, kiosk, hall" in made, made
         assert self._onehall("client", "platform") == made, "the command can be repeated"
-        who = ("jane", "--email", "jane@hall.example", "--role", "operator")
-        assert '"operator"' in self._onehall("user", "add", *who, typed=[PASSWORD] * 2)
+        self.link = _found(r"(http\S+/first-operator/\S+)", self._onehall("init"))
 
     def sign_the_operator_in(self) -> None:
         with httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30) as browser:
-            browser.get("/login/start")
-            page = _post(browser, "/login?next=%2Flogin%2Fstart", username="jane", password=PASSWORD)
+            page = _post(browser, self.link, name="Jane", username="jane", password=PASSWORD, again=PASSWORD)
             # staff has a second factor, and sets it up now
             code = pyotp.TOTP(_found(r"oh-secret\">(\w+)<", page)).now()
             action = _found(r"action=\"(/login/second/set-up\?[^\"]+)\"", page)
             _post(browser, action, sealed=_found(r"name=\"sealed\" value=\"([^\"]+)\"", page), code=code)
+            assert browser.get("/operator/").url.path == "/operator/checklist"
             assert "jane" in browser.get("/operator/staff").raise_for_status().text
+
+    def copy_a_template(self) -> None:
+        assert self.citizen.get("/api/v1/items").json()["items"] == [], "a new platform has nothing of the demo"
+        self._onehall("catalogue", "copy", "residence-permit", "--department", "civil-affairs", "--region", "330102")
+        wait_until("the item is published", lambda: self.citizen.get(f"/items/{ITEM}").is_success)
 
     def register_a_citizen(self) -> None:
         page = self.citizen.get("/register").text
@@ -205,8 +210,9 @@ def main(folder: Path) -> None:
     hour = FirstHour(folder)
     steps: list[Callable[[], None]] = [
         hour.start,
-        hour.make_clients_and_an_operator,
+        hour.make_clients_and_a_link,
         hour.sign_the_operator_in,
+        hour.copy_a_template,
         hour.register_a_citizen,
         hour.rotate_a_key,
         hour.let_a_department_in,

@@ -48,12 +48,6 @@ SESSIONS_END = {
 keys of that page's texts."""
 
 
-@router.get("")
-@router.get("/")
-async def to_staff() -> Response:
-    return RedirectResponse(STAFF, 303)
-
-
 @router.get("/staff")
 async def show_staff(
     page: ThisPage,

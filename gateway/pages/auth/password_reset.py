@@ -237,7 +237,7 @@ async def _set_password(page: Page, action: str, proof: str, *, is_link: bool = 
     ended = [str(each)[:MAX_ID] for each in posted.getlist("ended")][:MAX_ENDED]
     more: list[Any] = [ended] if ended else []
     try:
-        _require_possible(new, again)
+        require_repeated(new, again)
         known_as = page.cookies.read(page.request, DEVICE)
         device = await page.rpc.call(finish, proof, new, known_as, *more)
     except NotFound:
@@ -269,7 +269,8 @@ async def _known_again(page: Page, proof: str, *, is_link: bool) -> dict[str, An
         return None
 
 
-def _require_possible(new: str, again: str) -> None:
+def require_repeated(new: str, again: str) -> None:
+    """Raise `InvalidInput` unless a new password can be stored, and was typed twice."""
     if len(new) > MAX_PASSWORD or "\x00" in new:
         raise InvalidInput([Fault(pointer="/password", rule="maxLength", value=MAX_PASSWORD)])
     if without_blanks_around(new) != without_blanks_around(again):

@@ -12,6 +12,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from gateway import city
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error
@@ -78,6 +79,10 @@ async def _show(
     pictures: Sequence[str] = (),
 ) -> Response:
     more = ("address", "latitude", "public")
+    departments = await departments_of(page)
+    if not (departments or typed["case"] or city.current().open_departments):
+        # nobody could get the message
+        return page.render("feedback/not_open.html", status)
     return page.render(
         "feedback/message_form.html",
         status,
@@ -88,7 +93,7 @@ async def _show(
         kinds=KINDS,
         pictures=pictures,
         accepted=ACCEPTED,
-        departments=await departments_of(page),
+        departments=departments,
     )
 
 

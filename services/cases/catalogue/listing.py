@@ -32,6 +32,7 @@ def list_items(
     `elsewhere` has referrals to services that other offices handle, if they match the search better than every item.
     Only the first page has them. `uncertain` says that even the first result only shares words with the search.
     `with_facets` adds `facets`: the number of items for each department, kind and audience, and of online items.
+    It also adds `is_empty` if the platform offers no item at all.
     """
     size = require_limit(limit)
     if q is not None and len(q) > MAX_QUERY_LENGTH:
@@ -49,6 +50,8 @@ def list_items(
     response = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
     response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
     response["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
+    if with_facets and not search.items and not catalogue.search(None).items:
+        response["is_empty"] = True
     return response | ({"facets": _facets(catalogue, search.items, filters)} if with_facets else {})
 
 

@@ -23,6 +23,10 @@ _PUBLISHED_VERSIONS = text(
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
 _HAS_SHIPPED = text("SELECT EXISTS (SELECT FROM item_versions WHERE origin = 'shipped')")
+_STILL_SHIPPED = text(
+    "SELECT code FROM published_items JOIN item_versions USING (code, version) WHERE origin = 'shipped' ORDER BY code"
+)
+_HAS_ITEMS = text("SELECT EXISTS (SELECT FROM published_items)")
 _CONTENTS = text(
     "SELECT v.content FROM item_versions v"
     " JOIN jsonb_to_recordset(CAST(:wanted AS jsonb)) AS wanted(code text, version integer) USING (code, version)"
@@ -104,6 +108,15 @@ def list_published(session: Session) -> list[tuple[str, int]]:
 def has_shipped(session: Session) -> bool:
     """Return whether a shipped item was ever published here, as releases until 0.4 did on every platform."""
     return bool(session.execute(_HAS_SHIPPED).scalar_one())
+
+
+def list_still_shipped(session: Session) -> list[str]:
+    """Return the codes of the shipped items that the city has neither changed nor withdrawn."""
+    return list(session.execute(_STILL_SHIPPED).scalars())
+
+
+def has_items(session: Session) -> bool:
+    return bool(session.execute(_HAS_ITEMS).scalar_one())
 
 
 def load_versions(session: Session, keys: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:

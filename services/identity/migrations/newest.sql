@@ -292,6 +292,11 @@ CREATE TABLE event_types (
     after bigint
 );
 
+CREATE TABLE first_operator_links (
+    code_hash text NOT NULL,
+    expires_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE former_signing_keys (
     kid text NOT NULL,
     public_jwk jsonb NOT NULL,
@@ -770,7 +775,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0051');
+INSERT INTO alembic_version VALUES ('0052');
 
 INSERT INTO history VALUES (0);
 
@@ -851,6 +856,9 @@ ALTER TABLE ONLY endpoints
 
 ALTER TABLE ONLY event_types
     ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
+
+ALTER TABLE ONLY first_operator_links
+    ADD CONSTRAINT first_operator_links_pkey PRIMARY KEY (code_hash);
 
 ALTER TABLE ONLY former_signing_keys
     ADD CONSTRAINT former_signing_keys_pkey PRIMARY KEY (kid);

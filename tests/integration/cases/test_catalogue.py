@@ -17,10 +17,10 @@ from chassis.db.job_scheduler import Due
 from contracts.actors import Actor
 from contracts.city import empty_directory
 from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, ItemNotOnline, ServiceUnavailable
+from contracts.errors import InvalidInput, ItemNotOnline, NotPermitted, ServiceUnavailable
 from services.cases import commands, queries
 from services.cases.application_payload import Application
-from services.cases.catalogue import cache, home_page, publishing, store, withdrawal, yaml_loader
+from services.cases.catalogue import cache, home_page, publishing, readiness, store, withdrawal, yaml_loader
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.city import store as city_store
@@ -133,6 +133,33 @@ def test_the_first_load_publishes_the_shipped_items(replica):
     catalogue = replica()()
     for shipped in yaml_loader.shipped().all():
         assert catalogue.get(shipped.code).description == shipped.description
+
+
+@pytest.mark.parametrize("setting", [("ONEHALL_DEMO", "off"), ("ONEHALL_ENVIRONMENT", "production")])
+def test_outside_the_demo_shipped_items_get_fixes_and_none_is_added(cases_database, item, monkeypatch, setting):
+    new = item | {"code": f"{item['code']}-new"}
+    with cases_database.transaction() as session:
+        publishing.seed(session, [item], NOW)
+    monkeypatch.setenv(*setting)
+    monkeypatch.setattr(yaml_loader, "read_shipped", lambda: [item | {"version": 99, "promised_days": 1}, new])
+    catalogue = cache.published(cases_database)
+    assert (catalogue.get(item["code"]).version, new["code"] in catalogue) == (99, False)
+
+
+def test_operators_learn_which_items_are_still_those_of_the_demo(cases_database, publish, item):
+    def reported(*roles):
+        with cases_database.transaction() as session:
+            return readiness.get_readiness(session, Actor("jane", "web", roles=roles), cache.load(session))
+
+    with cases_database.transaction() as session:
+        publishing.seed(session, [item], NOW)
+    before = reported("operator")
+    publish(item | {"version": 99})
+    after = reported("operator")
+    assert set(before["of_demo"]) - set(after["of_demo"]) == {item["code"]}
+    assert after["online"][item["department"]] == before["online"].get(item["department"], 0) + 1
+    with pytest.raises(NotPermitted):
+        reported("officer")
 
 
 def test_a_second_start_changes_nothing(replica):

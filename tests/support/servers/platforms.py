@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from chassis.config import demo_mode
 from chassis.util import poll_intervals
 from onehall.local.platform import Platform
 
@@ -20,11 +21,18 @@ for _name in ("NO_PROXY", "no_proxy"):
 
 
 @contextmanager
-def fresh(state: Path, port: int, replicas: int = 1, poll_scale: float | None = None) -> Iterator[Platform]:
+def fresh(
+    state: Path, port: int, replicas: int = 1, poll_scale: float | None = None, *, demo: bool = True
+) -> Iterator[Platform]:
     """Yield a new platform that is not started yet. After the block, it is stopped and removed, whatever state it is
-    in. `poll_scale` shortens its polling intervals (`chassis.util.poll_intervals`)."""
+    in. `poll_scale` shortens its polling intervals (`chassis.util.poll_intervals`).
+
+    Without `demo`, it is empty, and after `up` it has its `first_operator_link`.
+    """
     scale = {poll_intervals.VARIABLE: str(poll_scale)} if poll_scale else {}
-    platform = Platform(state, port, replicas, settings=os.environ | scale)
+    platform = Platform(
+        state, port, replicas, settings=os.environ | scale | ({} if demo else {demo_mode.VARIABLE: "off"})
+    )
     platform.down()
     shutil.rmtree(platform.state.folder, ignore_errors=True)
     try:

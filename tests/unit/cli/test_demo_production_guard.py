@@ -69,7 +69,7 @@ def invented(asked: list[str], monkeypatch: pytest.MonkeyPatch) -> list[str]:
     for module, name in ((seed, "create"), (sample_year, "invent"), (stories, "play")):
         monkeypatch.setattr(module, name, lambda *_, name=name: begun.append(name))
     monkeypatch.setattr(production_guard, "is_real", lambda _, url: "real" in url)
-    for name in LOCAL:
+    for name in (*LOCAL, "ONEHALL_DEMO"):
         # the commands set what the shell does not, and without the first line it would stay there after the test
         monkeypatch.setenv(name, "")
         monkeypatch.delenv(name)

@@ -27,6 +27,7 @@ FOUND_BY = (
     "doctor/expiries",
     "doctor/places_file",
     "doctor/manual_repairs",
+    "doctor/new_platform",
     "doctor/wrongly_issued_results",
     "common/process_status",
     "doctor/impact",

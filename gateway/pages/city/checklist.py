@@ -1,0 +1,91 @@
+"""The operators' checklist of what a platform needs before it opens. It is their first page until all of it is done."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from dataclasses import dataclass
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.readiness import CatalogueReadiness, StaffReadiness
+from gateway import city
+from gateway.city import CurrentCity
+from gateway.rpc_methods import cases, identity
+from gateway.web.page import Page, ThisPage
+
+log = logging.getLogger(__name__)
+
+router = APIRouter(prefix="/operator")
+
+CHECKLIST: Final = "/operator/checklist"
+STAFF: Final = "/operator/staff"
+_NEEDED: Final = ("name", "privacy_controller", "privacy_contact")
+_ADVISED: Final = ("logo", "icp_number")
+"""A platform in a closed network has no ICP number, so these settings do not keep it from being ready."""
+
+
+@dataclass(frozen=True, slots=True)
+class Checklist:
+    """`catalogue` and `staff` are the services' reports. The rest comes from the city in this process' memory."""
+
+    city: CurrentCity
+    catalogue: CatalogueReadiness
+    staff: StaffReadiness
+
+    @property
+    def missing_settings(self) -> list[str]:
+        # without a controller, the privacy notice names who runs the site
+        site = {"privacy_controller": self.city.site.get("owner"), **self.city.site}
+        return [name for name in (*_NEEDED, *_ADVISED) if not site.get(name)]
+
+    @property
+    def without_officers(self) -> list[str]:
+        """The departments that offer a service and have no officer. They may decide in a system of their own."""
+        return sorted(self.catalogue["online"].keys() - self.staff["officers"].keys())
+
+    @property
+    def steps(self) -> dict[str, bool]:
+        """Whether each step is done, in the order in which operators take them."""
+        has_entries = bool(self.city.open_regions and self.city.open_departments)
+        return {
+            "city": set(_NEEDED).isdisjoint(self.missing_settings),
+            "directory": self.city.city["is_declared"] and has_entries,
+            "staff": bool(self.staff["officers"]),
+            "email": self.staff["email_confirmed_at"] is not None,
+            "services": bool(self.catalogue["online"]) and not self.catalogue["of_demo"],
+        }
+
+    @property
+    def is_ready(self) -> bool:
+        return all(self.steps.values())
+
+
+@router.get("")
+@router.get("/")
+async def go_to_start(page: ThisPage) -> Response:
+    """Redirect to the checklist while something on it is open. The demo needs none of it."""
+    is_operator = page.visitor is not None and page.visitor.actor.has_role("operator")
+    if page.request.app.state.settings.is_demo or not is_operator:
+        return RedirectResponse(STAFF, 303)
+    try:
+        is_ready = (await _load(page)).is_ready
+    except Exception as error:  # a service is down or of the previous release, and operators must still get to work
+        log.info("the checklist cannot be read (%s), so the operator gets the list of staff", type(error).__name__)
+        is_ready = True
+    return RedirectResponse(STAFF if is_ready else CHECKLIST, 303)
+
+
+@router.get("/checklist")
+async def show_checklist(page: ThisPage) -> Response:
+    is_local = not page.request.app.state.settings.is_production
+    return page.render("city/checklist.html", checklist=await _load(page), is_local=is_local)
+
+
+async def _load(page: Page) -> Checklist:
+    catalogue, staff = await asyncio.gather(
+        page.call_as_oneself(cases.get_catalogue_readiness), page.call_as_oneself(identity.get_staff_readiness)
+    )
+    return Checklist(city.current(), catalogue, staff)
