@@ -130,7 +130,7 @@ def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
     lines = []
     try:
         with database.transaction() as session:
-            wanted = [*codes, *(withdrawal.list_shipped(session) if demo else ())]
+            wanted = [*codes, *(store.list_still_shipped(session) if demo else ())]
             for before, after in withdrawal.withdraw(session, wanted, successor, now):
                 instead = after.description[WITHDRAWN].get("successor")
                 what = "withdrawn" + (f", successor {instead}" if instead else "")

@@ -22,7 +22,6 @@ _PUBLISHED_VERSIONS = text(
     " FROM published_items JOIN item_versions v USING (code, version)"
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
-_HAS_SHIPPED = text("SELECT EXISTS (SELECT FROM item_versions WHERE origin = 'shipped')")
 _STILL_SHIPPED = text(
     "SELECT code FROM published_items JOIN item_versions USING (code, version) WHERE origin = 'shipped' ORDER BY code"
 )
@@ -103,11 +102,6 @@ def load_published_versions(session: Session) -> dict[str, PublishedVersion]:
 
 def list_published(session: Session) -> list[tuple[str, int]]:
     return [(code, version) for code, version in session.execute(_PUBLISHED)]
-
-
-def has_shipped(session: Session) -> bool:
-    """Return whether a shipped item was ever published here, as releases until 0.4 did on every platform."""
-    return bool(session.execute(_HAS_SHIPPED).scalar_one())
 
 
 def list_still_shipped(session: Session) -> list[str]:

@@ -18,12 +18,6 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import WITHDRAWN, Catalogue, ServiceItem
 
 
-def list_shipped(session: Session) -> list[str]:
-    """Return the codes of the demo's items: those whose published version has come with a release."""
-    versions = store.load_published_versions(session)
-    return sorted(code for code, version in versions.items() if version.origin == publishing.SHIPPED)
-
-
 def withdraw(
     session: Session, codes: Collection[str], successor: str | None, at: datetime
 ) -> list[tuple[ServiceItem, ServiceItem]]:

@@ -588,7 +588,7 @@ def test_only_a_newer_file_revives_a_withdrawn_item(cases_database, run, publish
     run("import", as_csv([official, listed]))
     with cases_database.transaction() as session:
         publishing.seed(session, [item], NOW)
-        assert item["code"] in withdrawal.list_shipped(session)
+        assert item["code"] in store.list_still_shipped(session)
         withdrawal.withdraw(session, [item["code"], listed["item_code"]], None, NOW)
         publishing.seed(session, [item | {"version": 9}], NOW)
     assert run("import", as_csv([official, listed]))[1].endswith("0 with a form here, 2 withdrawn\n")
