@@ -8,10 +8,13 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
+from cli.demo.mailbox import Mailbox
 from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
+from tests.support.browsers.page_client import browsing
 from tests.support.e2e.pages import base, browser, follow, sign_in, visiting  # noqa: F401 - fixtures
 from tests.support.servers.command_line import standard_input
+from tests.support.servers.processes import wait_until
 from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
@@ -49,6 +52,20 @@ def clerk_and_officer(onehall):
         here.setattr(sys, "stdin", standard_input(f"{PASSWORD}\n"))
         onehall("user", "add", username, "--password-stdin", *roles)
     return username
+
+
+def test_an_invited_officer_gets_from_the_email_to_the_worklist_with_one_form(base, platform, onehall):  # noqa: F811
+    username = f"new-{uuid.uuid4().hex[:8]}"
+    post = ("--role", "officer", "--department", "civil-affairs")
+    mailbox = Mailbox(platform.state.mail, only_new=True)
+    onehall("user", "add", username, "--invite", "--email", f"{username}@example.org", *post)
+    (mail,) = wait_until("the invitation arrives", lambda: [each for each in mailbox.read() if username in each.text])
+    (link,) = re.findall(r"http\S+/join/\S+", mail.text)
+    with browsing(base) as client:
+        form = dict(re.findall(r'name="(code|username)"[^>]* value="([^"]*)"', client.get(link).text))
+        response = client.post("/recover/link/password", data=form | {"password": PASSWORD, "again": PASSWORD})
+        assert response.url.path == "/work"
+        assert client.get(link).status_code == 404
 
 
 @pytest.mark.parametrize("username", START_PAGES)

@@ -2,7 +2,6 @@
 
 import itertools
 import json
-from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
@@ -169,10 +168,16 @@ def test_a_generated_user_name_is_never_a_citizens(office, driver):
     assert office.save({"name": "张伟"}) == [("zhangwei2", "added")]
 
 
-def test_staff_of_an_external_login_are_neither_changed_nor_disabled(office, driver, monkeypatch):
+def test_staff_of_an_external_login_are_neither_changed_nor_disabled(office):
     office.save({"name": "王芳"}, {"name": "刘洋"})
-    load = bulk_import._load
-    monkeypatch.setattr(bulk_import, "_load", lambda *given: [replace(it, is_external=True) for it in load(*given)])
+    office.read(
+        """
+        WITH login AS (INSERT INTO upstreams VALUES ('work', 'wecom', '{}', 'work', '', false, now())),
+            mapped AS (INSERT INTO offices VALUES ('work', '{}', false))
+        INSERT INTO office_posts (subject, upstream, groups, roles)
+        SELECT subject, 'work', '{}', roles FROM accounts WHERE roles <> '{}' RETURNING subject
+        """
+    )
     assert office.errors({"name": "王芳", "hall": "east"}) == [(2, "hall", "external_account")]
     assert office.save({"name": "王芳"}, disable_missing=True) == []
 
