@@ -22,7 +22,7 @@ def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes =
     named = [sorted({code for code in codes if code and code != "*"}) for codes in (departments, halls, owners)]
     try:
         warnings = list(_warnings(*named)) if any(named) else []
-    except Exception as error:  # whatever is wrong with `cases`, these commands have never needed it
+    except (Exception, SystemExit) as error:  # these commands need no `cases`, whose missing setting would exit
         log.debug("the directory cannot be read: %s", type(error).__name__)
         return
     for warning in warnings:
