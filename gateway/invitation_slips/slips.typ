@@ -1,4 +1,4 @@
-// Invitations on A4, four on a page, with lines to cut along. All text comes as data, never as markup.
+// Invitations on A4, five on a page, with lines to cut along. All text comes as data, never as markup.
 #import "/certificates/long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
@@ -21,7 +21,7 @@
     column-gutter: 8mm,
     align: (left, horizon),
     broken({
-      par(text(fill: quiet, said.platform + " · " + said.title))
+      par(text(fill: rgb(said.colour), said.platform + " · " + said.title))
       heading(level: 1, it.name + if it.workplace != "" { h(4mm) + text(size: 10pt, weight: "regular", it.workplace) })
       par(said.how)
       block(above: 3mm, below: 3mm, grid(

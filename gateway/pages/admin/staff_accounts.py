@@ -66,7 +66,7 @@ async def show_staff(
 
 def _list_page(page: Page, staff: dict[str, Any], status: int = 200, **chosen: Any) -> Response:
     departments = {each["code"]: page.translate.pick(each["name"]) for each in city.current().directory["departments"]}
-    context = {"role": None, "department": None, "invited": False, "searched": "", "fault": ""} | chosen
+    context: dict[str, Any] = {"role": None, "department": None, "invited": False, "searched": "", "fault": ""} | chosen
     return page.render(
         "admin/staff_accounts.html", status, staff=staff, roles=STAFF_ROLES, departments=departments, **context
     )

@@ -212,7 +212,7 @@ def _save(tx: Transaction, steps: Sequence[_Step]) -> int:
 def _change(tx: Transaction, changed: Sequence[tuple[_Step, Known]]) -> None:
     """Do for many accounts what `commands.grant`, `revoke` and `disable` do for one."""
     rows, addresses, events, log = [], {}, [], {}
-    disabled, moved, promoted = [], [], []
+    disabled, moved, promoted = list[str](), list[str](), list[str]()
     for step, known in changed:
         subject, person = known.subject, step.person
         post = person.post if person else known.post

@@ -31,11 +31,12 @@ def invite(tx: Transaction, subjects: Collection[str], *, send: bool = True) -> 
     else by text message. The accounts must be new, or locked and still invited."""
     if not subjects:
         return {}
-    codes, recoveries, notices = {}, [], []
+    codes: dict[str, str] = {}
+    recoveries, notices = [], []
     for subject in subjects:
         recovery, notice = str(uuid.uuid4()), secrets.token_hex(16)
         codes[subject], code_hash = tx.keys.notices.make(notice)
-        both = {"subject": subject, "expires_at": tx.now + LIFETIME}
+        both: dict[str, object] = {"subject": subject, "expires_at": tx.now + LIFETIME}
         times = {"begun_at": tx.now, "ready_at": tx.now}
         recoveries.append(both | times | {"id": recovery, "way": OPERATOR, "loses_factors": False})
         link = {"change": security.RECOVERY_LINK, "recovery": recovery, "code_hash": code_hash}

@@ -102,7 +102,7 @@ def _duplicates(people: Iterable[Person]) -> Iterator[StaffError]:
                 yield error(person.row, "username", "duplicate", row=str(first))
         elif person.key:
             own = {kind: index_key(kind, value) for kind in _IDENTIFIERS if (value := getattr(person, kind))}
-            facts = [*own.items(), ("workplace", workplace(person.post))]
+            facts: list[tuple[str, str | None]] = [*own.items(), ("workplace", workplace(person.post))]
             # grouped by the identifiers that they have, so that no two rows need to be compared
             groups = namesakes.setdefault(person.key, {})
             for kinds, rows in groups.items():
