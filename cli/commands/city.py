@@ -75,8 +75,8 @@ def import_places_file(file: Path, dry_run: bool) -> None:
             result = places_file_transfer.move_in(editing, file, in_use, dry_run)
     except InvalidPlacesFile as error:
         raise click.ClickException(str(error)) from error
-    for each in result["errors"]:
-        click.echo(f"{file.name}: {each['kind']} {each['code']}: {directory_errors.message(each, 'en')}", err=True)
+    for fault in result["errors"]:
+        click.echo(f"{file.name}: {fault['kind']} {fault['code']}: {directory_errors.message(fault, 'en')}", err=True)
     if result["errors"]:
         raise click.ClickException("nothing was saved")
     for each in result["differences"]:

@@ -31,7 +31,7 @@ from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
 from services.cases.catalogue import home_page, listing, readiness, withdrawal
 from services.cases.catalogue.model import Filter
-from services.cases.city.service import CityEntrypoints
+from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
 from services.cases.cross_region import issuing_authority

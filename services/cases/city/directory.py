@@ -85,7 +85,10 @@ def for_readers(directory: Directory) -> Directory:
     shown = texts.completed(directory)
     regions = {each["code"] for each in shown["regions"] if each.get("closed")}
     departments = {each["code"] for each in shown["departments"] if each.get("closed")}
-    for entry in (*shown["offices"], *shown["halls"]):
-        if entry["region"] in regions or entry.get("department") in departments:
-            entry["closed"] = True
+    for office in shown["offices"]:
+        if office["region"] in regions or office["department"] in departments:
+            office["closed"] = True
+    for hall in shown["halls"]:
+        if hall["region"] in regions:
+            hall["closed"] = True
     return shown

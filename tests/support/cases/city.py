@@ -10,9 +10,8 @@ from pydantic import SecretStr
 from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
 from contracts.actors import Actor
-from services.cases import base
+from services.cases import base, city_entrypoints
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.city import service
 from services.cases.city.live import LiveCity
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings
@@ -23,14 +22,14 @@ class Replica:
     """`settings` are fields of `CasesSettings`."""
 
     def __init__(self, database: Database, **settings: Any) -> None:
-        fields = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
+        fields: dict[str, Any] = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
         self.database, self.settings = database, CasesSettings.model_construct(**fields)
         self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
 
     @contextmanager
     def _as_this_process(self) -> Iterator[None]:
         with pytest.MonkeyPatch.context() as patch:
-            for module in (base, service):
+            for module in (base, city_entrypoints):
                 for name, value in self._memory.items():
                     patch.setattr(module, name, value)
             yield

@@ -1,4 +1,5 @@
-"""The entrypoints of the city's directory and site settings."""
+"""The entrypoints of the city's directory and site settings. They are outside the area `city`, because `base`
+depends on it."""
 
 from __future__ import annotations
 
