@@ -200,6 +200,10 @@ class Catalogue:
         """Return a date with its day of the week, for a deadline by which somebody may have to come to a counter."""
         return _format_day(date.fromisoformat(iso), "full", self._locale)
 
+    def short_day(self, day: date) -> str:
+        """Return a near day with its day of the week, and without its year."""
+        return format_date(day, "EEE d MMM" if self.language == "en" else "M月d日 EEE", locale=self._locale)
+
     def month(self, iso: str) -> str:
         """Return a month such as `2026-11`, localised."""
         return format_skeleton("yMMMM", date.fromisoformat(f"{iso}-01"), locale=self._locale)

@@ -9,21 +9,25 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache
 from importlib.metadata import version
-from itertools import count
+from itertools import count, groupby
 from pathlib import Path
 from typing import Any, Final, Protocol
 
 import holidays
 
+from chassis.domain.calendar_days import CalendarDays
+from chassis.domain.opening_hours.schedule import SEARCHED_DAYS, is_holiday
 from chassis.domain.working_days import WEEKDAYS, Calendar
 from chassis.observability import metrics, statusz
 from chassis.util import clock, yaml_files
 from contracts import typed
+from contracts.city import Text
 
 MAINLAND: Final = "CN"
 
@@ -38,6 +42,8 @@ _HALF: Final = "(Afternoon)"
 working day."""
 
 _SATURDAY: Final = 5
+_LONGEST_HOLIDAY: Final = 14
+_TRADITIONAL: Final = {"HK": "zh_HK", "MO": "zh_MO"}
 
 
 class Calendars(Protocol):
@@ -152,6 +158,33 @@ def published(file: Path | None) -> Calendars:
     return calendars
 
 
+def coming_days(calendars: Calendars, region: str) -> CalendarDays:
+    """Return the days of a region's calendar that are needed to say when a hall opens next."""
+    return _days_around(calendars.of(region), _NON_MAINLAND.get(region[:2], MAINLAND), _today())
+
+
+@lru_cache(maxsize=8)
+def _days_around(calendar: Calendar, country: str, today: date) -> CalendarDays:
+    days = [today + timedelta(days=offset) for offset in range(-_LONGEST_HOLIDAY, SEARCHED_DAYS + _LONGEST_HOLIDAY)]
+    named: dict[str, Text | None] = {}
+    for holiday in (list(run) for is_off, run in groupby(days, lambda day: is_holiday(calendar, day)) if is_off):
+        named |= dict.fromkeys((day.isoformat() for day in holiday), _name_of(holiday, country))
+    return {
+        "holidays": named,
+        "make_up": [day.isoformat() for day in days if day.weekday() >= _SATURDAY and calendar.is_working(day)],
+        "known_years": [year for year in range(days[0].year, days[-1].year + 1) if calendar.knows(year)],
+    }
+
+
+def _name_of(holiday: list[date], country: str) -> Text | None:
+    """Return the name that most days of a holiday have. Days in lieu have a remark in brackets, and do not count."""
+    languages = {"zh-Hans": "zh_CN", "zh-Hant": _TRADITIONAL.get(country, "zh_TW"), "en": "en_US"}
+    names = {language: _public_holidays(country, code) for language, code in languages.items()}
+    own = {day: name for day in holiday if (name := names["zh-Hans"].get(day)) and "（" not in name}
+    day = max(own, key=lambda each: Counter(own.values())[own[each]], default=None)
+    return {language: each[day] for language, each in names.items()} if day else None
+
+
 def _today() -> date:
     return clock.now().date()
 
@@ -207,7 +240,7 @@ def _days(days: Iterable[Any], location: str) -> frozenset[date]:
     return frozenset(date.fromisoformat(day) for day in read.values() if day)
 
 
-@lru_cache(maxsize=8)
-def _public_holidays(country: str) -> holidays.HolidayBase:
+@lru_cache(maxsize=16)
+def _public_holidays(country: str, language: str = "en_US") -> holidays.HolidayBase:
     category = _OFFICES.get(country, holidays.PUBLIC)
-    return holidays.country_holidays(country, categories=category, language="en_US" if country in _OFFICES else None)
+    return holidays.country_holidays(country, categories=category, language=language)

@@ -10,6 +10,7 @@ from gateway.api.department import standard_texts, statistics, subscriptions, we
 from gateway.api.documents import declarations, documents, evidence, resumable_uploads
 from gateway.api.feedback import messages, rectifications
 from gateway.api.filing import drafts, service_items
+from gateway.api.halls import halls
 from gateway.api.internal import contacts, otp_delivery
 from gateway.api.joint import joint_cases
 from gateway.api.ratings import encounters, pictures, ratings
@@ -50,5 +51,6 @@ ROUTERS = tuple(
         messages,
         standard_texts,
         pictures,
+        halls,
     )
 )

@@ -317,6 +317,11 @@ class DoneElsewhere(Contact):
     how: LanguageText | None = Field(description="what to do, in words")
     site: str | None = Field(description="the URL of a national service")
     page: Literal["message", "progress"] | None = Field(description="the page of this platform that can help instead")
+    halls: list[str] | None = Field(
+        default=None,
+        description="only if the search is about halls: the codes of those that it names, or none if it is about any"
+        " (`GET /halls`)",
+    )
 
 
 class ItemList(BaseModel):

@@ -94,6 +94,7 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
+from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
@@ -185,6 +186,8 @@ for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
     _add(receipts.router, prefix)
 for prefix in ("", APP_CHANNEL.base):
     _add(preview.router, prefix)
+for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):
+    _add(halls.router, prefix)
 for prefix in ("", HALL_CHANNEL.base):
     _add(staff_guide.router, prefix)
 for prefix in ("/account", VISIT_CHANNEL.base):

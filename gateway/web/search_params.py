@@ -5,6 +5,7 @@ A text is never too long for the page: the error page would have no field in whi
 
 from __future__ import annotations
 
+import unicodedata
 from typing import Annotated, Final
 
 from pydantic import AfterValidator
@@ -18,3 +19,9 @@ def _shortened(text: str) -> str:
 
 
 SearchText = Annotated[str, AfterValidator(_shortened)]
+
+
+def matches(query: str, *texts: str) -> bool:
+    """Whether each word of a search is in one of the texts, in any case and width."""
+    words, searched = (unicodedata.normalize("NFKC", each).casefold() for each in (query, " ".join(texts)))
+    return all(word in searched for word in words.split())

@@ -17,6 +17,7 @@ from markupsafe import Markup, escape
 from chassis.domain.case_responses import HistoryEntry
 from chassis.util.linkify import linkify
 from contracts.telephones import telephone
+from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
 from gateway.fee_text import fee_in_words
@@ -174,6 +175,8 @@ def _environment(translate: Catalogue) -> Environment:
         "fee_in_words": partial(fee_in_words, translate=translate),
         "receipt_of": receipt_of,
         "dial": dial,
+        "has_halls": lambda: bool(city.current().open_halls),
+        "listed_hall": lambda code: city.current().hall(code),
         "expected_on": expected_on,
         "kiosk_answer_seconds": ANSWER_SECONDS,
         "kiosk_form_seconds": FORM_SECONDS,

@@ -398,6 +398,8 @@ leads-back:
 open:
   - GET /api/v1/items/{code}
   - GET /api/v1/items/{code}/known-answers
+  - GET /api/v1/halls/{hall}
+  - GET /halls/{hall}
   - GET /items/{code}
   - GET /items/{code}/apply
   - POST /items/{code}/apply

@@ -37,6 +37,10 @@ def _word(name: str, language: str) -> str:
 def format_hours(opening: OpeningHours, language: str = "zh-Hans", *, closed_from: date = date.min) -> str:
     """Return opening hours as one line. It leaves out closed days that are over before `closed_from`, so `date.max`
     leaves out all."""
+    return _word(";", language).join(format_clauses(opening, language, closed_from=closed_from))
+
+
+def format_clauses(opening: OpeningHours, language: str = "zh-Hans", *, closed_from: date = date.min) -> list[str]:
     clauses, periods, after_season = [], list(opening["periods"]), False
     while periods:
         period = periods.pop(0)
@@ -49,7 +53,7 @@ def format_hours(opening: OpeningHours, language: str = "zh-Hans", *, closed_fro
         clauses.append(f"{season}{days} {format_times(period['times'], language)}")
     if closed := [each for each in opening.get("closed", []) if each[1] >= closed_from.isoformat()]:
         clauses.append(_word("closed", language) + format_closed(closed, language))
-    return _word(";", language).join(clauses)
+    return clauses
 
 
 def format_days(days: str | list[int], language: str = "zh-Hans") -> str:

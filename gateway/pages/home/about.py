@@ -13,7 +13,7 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter()
 
-HELP: Final = ("sign-in", "apply", "answer", "wait", "fetch", "without", "ask")
+HELP: Final = ("sign-in", "apply", "answer", "wait", "fetch", "without", "hall", "ask")
 PRIVACY: Final = ("what", "who", "fetch", "log", "cookies", "yours", "long")
 ACCESSIBILITY: Final = ("can", "checked", "cannot", "tell")
 """These three constants name the sections of the pages about help, privacy and accessibility, in order. Each section
@@ -27,6 +27,7 @@ LINKS: Final = {
     "wait": ("/cases", "cases.title"),
     "fetch": ("/certificates", "certificates.title"),
     "without": ("/account/mandates", "mandates.title"),
+    "hall": ("/halls", "halls.link"),
     "ask": ("/messages/new", "message.new"),
 }
 """For the sections of the page about help, the page on which people do what the section describes: its path, and the

@@ -1,0 +1,68 @@
+"""`/halls`: the list of the open halls, and the page of each hall."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from chassis.domain.opening_hours import format_clauses
+from chassis.domain.working_days import day_of
+from contracts.city import Hall
+from gateway import city
+from gateway.pages.halls.hours_text import days_text, status_text
+from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
+from gateway.web.page import ThisPage
+from gateway.web.search_params import SearchText, matches
+
+router = APIRouter(prefix="/halls")
+
+DAYS_SHOWN: Final = 21
+SHORT_LIST: Final = 8
+"""A list with more halls than this can be searched, and begins with links to its districts."""
+
+
+@router.get("")
+async def list_halls(page: ThisPage, q: SearchText = "", department: SearchText = "") -> Response:
+    known = city.current()
+    of_department = [hall for hall in known.open_halls if sits_at(hall, department)]
+    halls = [hall for hall in of_department or known.open_halls if matches(q, *_texts_of(hall))]
+    calendars = await calendars_of(page.rpc, halls)
+    districts: dict[str, list[Any]] = {each["code"]: [] for each in known.directory["regions"]}
+    for hall in halls:
+        status = status_text(calendars.status_of(hall), calendars.now, page.translate)
+        districts.setdefault(hall["region"], []).append((hall, status))
+    return page.render(
+        "halls/list.html",
+        districts={region: rows for region, rows in districts.items() if rows},
+        q=q,
+        department=department if of_department else "",
+        is_long=len(halls) > SHORT_LIST,
+    )
+
+
+def _texts_of(hall: Hall) -> list[str]:
+    texts = (hall["name"], hall.get("address"), city.current().region_name(hall["region"]))
+    return [each for text in texts if text for each in text.values()]
+
+
+@router.get("/{hall}")
+async def show_hall(page: ThisPage, hall: str) -> Response:
+    found, translate = find_hall(hall), page.translate
+    if found.get("closed"):
+        return page.render("halls/closed.html", hall=found)
+    calendars = await calendars_of(page.rpc, [found])
+    calendar, today = calendars.of(found), day_of(calendars.now)
+    last = today + timedelta(days=DAYS_SHOWN - 1)
+    return page.render(
+        "halls/hall.html",
+        hall=found,
+        status=status_text(calendars.status_of(found), calendars.now, translate),
+        days=days_text(found["opening"], calendar, today, DAYS_SHOWN, translate) if calendar else [],
+        unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
+        usual=format_clauses(found["opening"], translate.language, closed_from=today) if "opening" in found else [],
+        map_url=map_url_of(found),
+        departments=[(each, city.current().office(each["code"], found["region"])) for each in departments_at(found)],
+    )
