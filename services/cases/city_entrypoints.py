@@ -6,6 +6,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
+from chassis.domain import calendars
+from chassis.domain.calendar_days import CalendarDays
 from chassis.runtime.rpc import rpc
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
@@ -47,6 +49,12 @@ class CityEntrypoints(CasesBase):
         """Return the city from memory, or None if the caller has it already. Everybody may know it."""
         city = self.city
         return None if city["tag"] == known_tag else city
+
+    @rpc
+    def get_calendars(self, provinces: list[str]) -> dict[str, CalendarDays]:
+        """Return the coming holidays and make-up days for provinces, by the first two digits of their codes."""
+        known = calendars.published(self.settings.calendar_file)
+        return {province: calendars.coming_days(known, province) for province in provinces}
 
     @rpc
     def get_city_picture(self, digest: str) -> str:

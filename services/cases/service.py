@@ -133,7 +133,7 @@ class CasesService(
         channel: str | None = None,
     ) -> dict[str, Any]:
         filters = Filter(department, kind, audience, online, theme, channel)
-        response = listing.list_items(self.catalogue, q, filters, cursor, limit, facets)
+        response = listing.list_items(self.catalogue, q, filters, cursor, limit, facets, self.city["directory"])
         # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
         if q and facets and not cursor and filters == Filter():
             buffer.record(q, response)

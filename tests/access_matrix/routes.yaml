@@ -428,6 +428,10 @@ open:
   - POST /account/security/address/{way}
   - POST /account/security/address/{way}/code
   - GET /account/security/address/{way}/code
+  - GET /operator/city/{kind}
+  - GET /operator/city/{kind}/{code}
+  - POST /operator/city/{kind}/{code}
+  - POST /operator/city/{kind}/{code}/{change}
   - GET /operator/texts/{event}
   - POST /operator/texts/{event}
 

@@ -2,6 +2,6 @@
 
 from typing import Final
 
-from gateway.pages.city import checklist, first_operator, overview, workbook
+from gateway.pages.city import checklist, entries, first_operator, overview, workbook
 
-ROUTERS: Final = (checklist.router, first_operator.router, overview.router, workbook.router)
+ROUTERS: Final = (checklist.router, first_operator.router, overview.router, workbook.router, entries.router)

@@ -47,7 +47,7 @@ def days_text(
     def text_of(day: date) -> DayText:
         name = translate.short_day(day)
         if (day - today).days < 2:
-            name = f"{translate('halls.today' if day == today else 'halls.tomorrow')} · {name}"
+            name = translate("halls.today" if day == today else "halls.tomorrow") + f" · {name}"
         times = [format_times([each], translate.language) for each in times_on(opening, calendar, day)]
         return DayText(name, times, _remark(opening, calendar, day.isoformat(), translate))
 

@@ -25,7 +25,9 @@ SHORT_LIST: Final = 8
 
 
 @router.get("")
-async def list_halls(page: ThisPage, q: SearchText = "", department: SearchText = "") -> Response:
+async def list_halls(page: ThisPage, q: SearchText = "", item: SearchText = "") -> Response:
+    """List all open halls, or those in which the department of an `item` sits, if there are any."""
+    department = (await page.items.get(item))["department"] if item else ""
     known = city.current()
     of_department = [hall for hall in known.open_halls if sits_at(hall, department)]
     halls = [hall for hall in of_department or known.open_halls if matches(q, *_texts_of(hall))]
@@ -38,6 +40,7 @@ async def list_halls(page: ThisPage, q: SearchText = "", department: SearchText 
         "halls/list.html",
         districts={region: rows for region, rows in districts.items() if rows},
         q=q,
+        item=item,
         department=department if of_department else "",
         is_long=len(halls) > SHORT_LIST,
     )
@@ -59,7 +62,7 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
     return page.render(
         "halls/hall.html",
         hall=found,
-        status=status_text(calendars.status_of(found), calendars.now, translate),
+        now=status_text(calendars.status_of(found), calendars.now, translate),
         days=days_text(found["opening"], calendar, today, DAYS_SHOWN, translate) if calendar else [],
         unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
         usual=format_clauses(found["opening"], translate.language, closed_from=today) if "opening" in found else [],

@@ -98,6 +98,7 @@ KEY_PREFIXES = (
     "served.", "said-in.", "reason.", "about.", "mark.", "rated-places.name-", "bursts.burst-", "rating.held-",
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
     "help.", "privacy.", "accessibility.", "staff-guide.",
+    "entries.",
     "costs.per-", "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",

@@ -1,7 +1,7 @@
 """Recognises searches for a hall: its address, its hours or its name.
 
-Halls are not in the index. Words such as 地址 and 周末 would change the ranking of services (变更经营地址), so a search is
-about halls only if nothing else is left of it.
+Halls are not in the index. Words such as 地址 and 周末 would change the ranking of services (变更经营地址), so a
+search is about halls only if nothing else is left of it.
 """
 
 from __future__ import annotations

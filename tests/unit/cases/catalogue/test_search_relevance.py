@@ -11,6 +11,7 @@ from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.model import Catalogue, Filter
 from services.cases.catalogue.search import query_synonyms
 from tests.support.cases.places import read_referrals
+from tests.support.gateway.city import make_city, named
 from tests.support.repository import ROOT
 
 TYPED = yaml.safe_load((ROOT / "tests/unit/cases/catalogue/everyday_queries.yaml").read_text(encoding="utf-8"))
@@ -83,6 +84,43 @@ def test_query_without_a_service_gets_a_referral_with_contact_details():
 
 def test_query_with_a_matching_service_gets_no_referral():
     assert search("居住证")["elsewhere"] == search(None)["elsewhere"] == []
+
+
+DIRECTORY = make_city(
+    halls=[
+        {"code": "east", "region": "511602", "name": named("市民中心政务大厅", english="Civic Centre hall")},
+        {"code": "west", "region": "511603", "name": named("社保分厅")},
+        {"code": "old", "region": "511603", "name": named("前锋老大厅"), "closed": True},
+    ]
+)["directory"]
+
+
+def halls_of(q):
+    result = listing.list_items(CATALOGUE, q, Filter(), None, None, directory=DIRECTORY)
+    halls = next(iter(result["elsewhere"]), {}).get("halls")
+    assert halls is None or not result["uncertain"]
+    return halls
+
+
+def test_questions_about_a_hall_find_the_halls_first():
+    about_any = (
+        "政务大厅几点开门|地址|周末能办吗|上班时间|你们几点下班？|周六上班吗|中午休息吗|办事大厅在哪里|"
+        "政务服务中心电话|今天开门吗|国庆节上班吗|民政局地址|政務大廳幾點開門|週末能辦嗎|opening hours|"
+        "Are you open on Saturday?|address|where is the hall|zhengwu dating|政务大厅有停车场吗"
+    )
+    assert [q for q in about_any.split("|") if halls_of(q) != []] == []
+    named_ones = {
+        "市民中心政务大厅": "east",
+        "civic centre hall address": "east",
+        "社保分厅": "west",
+        "前锋区政务大厅": "west",
+    }
+    assert {q: halls_of(q) for q in named_ones} == {q: [code] for q, code in named_ones.items()}
+
+
+def test_searches_for_services_do_not_find_the_halls():
+    others = ["变更经营地址", "社保", "居住证在哪里办", "居住证周末能办吗", "open a shop", "图书馆几点开门"]
+    assert [q for q in [*others, *(each["typed"] for each in FOUND)] if halls_of(q) is not None] == []
 
 
 def test_further_pages_have_services_only():

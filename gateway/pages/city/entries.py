@@ -1,0 +1,204 @@
+"""`/operator/city/<kind>`: operators list, add, change, close, reopen and delete single entries of the directory."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any, Final, cast
+from urllib.parse import quote, urlencode
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from chassis.domain import directory_errors
+from contracts.city import KINDS, Directory, DirectoryChange, EntryError, InUse, Kind, empty_directory
+from contracts.errors import NotFound, TextChanged
+from gateway import city
+from gateway.pages.city.entry_directory import EditedDirectory
+from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
+from gateway.rpc_methods import cases, identity
+from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
+from gateway.web.edit_conflicts import MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText, matches
+
+router = APIRouter(prefix="/operator/city")
+
+NEW: Final = "_new"
+"""Stands for the code in the URL of a new entry. No code begins with an underscore."""
+MAX_ROWS: Final = 500
+DONE: Final = ("saved", "closed", "reopened", "deleted", "restored")
+
+
+class Editor:
+    """One request of an operator about the entries of one kind."""
+
+    def __init__(self, page: Page, kind: Kind, directory: EditedDirectory) -> None:
+        self.page, self.kind, self.directory = page, kind, directory
+        self.entries = directory.entries[kind]
+        self.url = f"{router.prefix}/{kind}"
+
+    @classmethod
+    async def load(cls, page: Page, kind: str) -> Editor:
+        known = next((each for each in KINDS if each == kind), None)
+        if known is None:
+            raise NotFound("page", kind)
+        return cls(page, known, EditedDirectory(await page.call_as_oneself(cases.get_city_source), page.translate))
+
+    def find(self, code: str) -> Entry:
+        if code != NEW and code not in self.entries:
+            raise NotFound("entry", code)
+        return self.entries.get(code, {})
+
+    def url_of(self, code: str) -> str:
+        return f"{self.url}/{quote(code, safe='')}"
+
+    def render(self, template: str, status: int = 200, **values: Any) -> Response:
+        from_file = directory_errors.message_of("places-file", None, self.page.translate.language)
+        return self.page.render(
+            template, status, editor=self, from_file=from_file if self.directory.is_read_only else "", **values
+        )
+
+    def render_form(
+        self, entry: Entry, form: MergeResult | None = None, faults: dict[str, str] | None = None, understood: str = ""
+    ) -> Response:
+        saved = texts_of(self.kind, entry, self.page.translate.language)
+        return self.render(
+            "city/entry.html",
+            412 if form and form.theirs else 422 if faults else 200,
+            entry=entry,
+            is_shipped=bool(shipped_of(self.kind, entry)),
+            fields=FIELDS[self.kind],
+            form=form or MergeResult(saved),
+            faults=faults or {},
+            checksums=checksums_of(saved),
+            understood=understood,
+        )
+
+    async def change(self, put: Entry | None = None, delete: str = "", dry_run: bool = False) -> dict[str, str]:
+        """Save or delete an entry, and return the messages of the errors by their fields."""
+        change = DirectoryChange(
+            put=cast("Directory", {**empty_directory(), self.kind: [put] if put else []}),
+            delete={self.kind: [delete]} if delete else {},
+        )
+        # what staff and clients use matters only for a deletion, and for the first save
+        in_use = InUse(departments=[], halls=[])
+        if delete or not (city.current().city["is_declared"] and city.current().city["source"] == "database"):
+            in_use = await self.page.call_as_oneself(identity.get_in_use)
+        revision = self.directory.revision
+        result = await self.page.call_as_oneself(cases.change_directory, change, revision, in_use, dry_run)
+        return {error["field"]: self._message_of(error) for error in result["errors"]}
+
+    def _message_of(self, error: EntryError) -> str:
+        values = {
+            name: self.directory.name_of(self.kind, value) if name == "other" else value
+            for name, value in error["values"].items()
+        }
+        return directory_errors.message_of(error["rule"], values, self.page.translate.language)
+
+    async def done(self, what: str, code: str) -> Response:
+        await city.refresh(self.page.rpc)
+        return RedirectResponse(f"{self.url}?{urlencode({'done': what, 'entry': code})}", 303)
+
+
+@router.get("/{kind}")
+async def list_entries(
+    page: ThisPage, kind: str, q: SearchText = "", done: SearchText = "", entry: SearchText = ""
+) -> Response:
+    editor = await Editor.load(page, kind)
+    directory = editor.directory
+    rows = [
+        (each, directory.name_of(editor.kind, code), directory.details_of(editor.kind, each))
+        for code, each in editor.entries.items()
+    ]
+    found = [row for row in rows if matches(q, row[0]["code"], row[1], *row[2])]
+    return editor.render(
+        "city/entries.html",
+        rows=sorted(found, key=lambda row: row[0].get("closed", False))[:MAX_ROWS],
+        total=len(found),
+        q=q,
+        done=done if done in DONE and (done == "deleted" or entry in editor.entries) else "",
+        changed=editor.entries.get(entry),
+    )
+
+
+@router.get("/{kind}/{code}")
+async def show_entry(page: ThisPage, kind: str, code: str) -> Response:
+    editor = await Editor.load(page, kind)
+    return editor.render_form(editor.find(code))
+
+
+@router.post("/{kind}/{code}")
+async def save_entry(page: ThisPage, kind: str, code: str) -> Response:
+    posted = await page.form()
+    # somebody may save the entry between our reading and our saving it. Then it is merged once more
+    with suppress(TextChanged):
+        return await _save(await Editor.load(page, kind), code, posted)
+    return await _save(await Editor.load(page, kind), code, posted)
+
+
+async def _save(editor: Editor, code: str, posted: FormData) -> Response:
+    kind, translate = editor.kind, editor.page.translate
+    if code != NEW and code not in editor.entries:
+        text = "\n".join(filter(None, (text_in(posted, name) for name in texts_of(kind, {}, translate.language))))
+        return show_unsaved(editor.page, 404, translate("entries.gone"), [("", text)], editor.url)
+    before = editor.find(code)
+    saved = texts_of(kind, before, translate.language)
+    form = MergeResult({name: text_in(posted, name) for name in saved})
+    if "departments" in saved:
+        form.typed["departments"] = "\n".join(sorted(map(str, posted.getlist("departments"))))
+    if before and revision_in(posted) != editor.directory.revision:
+        form = merge(form.typed, saved, posted)
+    entry, faults = entry_of(kind, before, form.typed, translate)
+    understood = "" if faults else editor.directory.hours_of(entry)
+    if not before:
+        entry["code"] = editor.directory.code_for(kind, entry)
+        if entry["code"] in editor.entries:
+            field = "code" if form.typed.get("code") else "department" if kind == "offices" else "name"
+            faults[field] = translate("entries.exists", name=editor.directory.name_of(kind, entry["code"]))
+            return editor.render_form(before, form, faults, understood)
+    is_checked_only = bool(faults or form.theirs) or text_in(posted, "action") == "check"
+    faults = await editor.change(entry, dry_run=is_checked_only) | faults
+    if faults or is_checked_only:
+        return editor.render_form(before, form, faults, understood)
+    return await editor.done("saved", entry["code"])
+
+
+@router.post("/{kind}/{code}/{change}")
+async def change_entry(page: ThisPage, kind: str, code: str, change: str) -> Response:
+    posted = await page.form()
+    editor = await Editor.load(page, kind)
+    if change == "delete" and code not in editor.entries:
+        return await editor.done("deleted", code)
+    entry = editor.find(code)
+    if not entry or change not in ("close", "reopen", "delete"):
+        raise NotFound("page", change)
+    if change == "delete":
+        return await _delete(editor, entry, is_confirmed(posted))
+    if page.is_unseen:
+        return editor.render_form(entry)
+    if faults := await editor.change(entry | {"closed": change == "close"}):
+        return editor.render_form(entry, faults=faults)
+    return await editor.done("closed" if change == "close" else "reopened", code)
+
+
+async def _delete(editor: Editor, entry: Entry, is_sure: bool) -> Response:
+    """Ask before an entry is deleted. If it is in use, say by what, and offer to close it. A shipped referral only
+    loses the city's changes."""
+    code, translate = entry["code"], editor.page.translate
+    is_shipped = bool(shipped_of(editor.kind, entry))
+    faults = await editor.change(delete=code, dry_run=not is_sure)
+    if is_sure and not faults:
+        return await editor.done("restored" if is_shipped else "deleted", code)
+    if faults and (entry.get("closed") or editor.directory.is_read_only):
+        return editor.render_form(entry, faults={"": " ".join(faults.values())})
+    action = "close" if faults else "restore" if is_shipped else "delete"
+    question = Confirmation(
+        title=translate(f"entries.ask-{action}", name=editor.directory.name_of(editor.kind, code)),
+        ends=[*faults.values(), translate(f"entries.closing-{editor.kind}" if faults else f"entries.ends-{action}")],
+        button=translate(f"entries.{action}"),
+        keep=translate("entries.keep"),
+        action_url=f"{editor.url_of(code)}/{'close' if faults else 'delete'}",
+        page=editor.url_of(code),
+    )
+    return render_confirmation(editor.page, question)
