@@ -77,7 +77,7 @@ def fields_in(html: str) -> dict[str, Any]:
     fields = dict(re.findall('<textarea[^>]* name="(.+?)"[^>]*>([^<]*)<', form))
     for tag in re.findall("<input [^>]*>", form):
         attributes = dict(re.findall(r'(\w+)="(.*?)"', tag))
-        if attributes["type"] != "checkbox" or " checked" in tag:
+        if not tag.endswith(" disabled>") and (attributes["type"] != "checkbox" or " checked" in tag):
             fields[attributes["name"]] = attributes["value"]
     for name, options in re.findall('(?s)<select[^>]* name="(.+?)"(.*?)</select>', form):
         fields[name] = (re.findall('value="([^"]*)" selected', options) or re.findall('value="([^"]*)"', options))[0]
