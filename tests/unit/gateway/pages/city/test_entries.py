@@ -89,6 +89,7 @@ def operator() -> Operator:
     return Operator()
 
 
+@pytest.mark.slow
 def test_each_kind_is_added_with_a_derived_code_and_listed(operator: Operator) -> None:
     for kind, typed, code in (
         ("regions", {"code": "３３０１０５", "name": "拱墅区"}, "330105"),
