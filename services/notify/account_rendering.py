@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from contracts import security
 from contracts.staff_invitations import INVITATION_DAYS
-from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, templates_of
+from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, mail_words, templates_of
 
 _REFUSALS = {security.RECOVERY_BEGUN: "stop", security.RECOVERY_READY: "stop"} | dict.fromkeys(
     security.OBJECTIONS, "object"
@@ -20,7 +20,7 @@ def render_code(locale: str, code: str, minutes: int) -> Text:
     who wait for a code have the page open, and phishing mails look like mails with a link.
     """
     wording = templates_of(locale)
-    variables = {"code": code, "minutes": minutes}
+    variables = {"code": code, "minutes": minutes, "platform": mail_words(locale).platform}
     return Text(wording.code_subject.render(variables), wording.code_body.render(variables))
 
 
@@ -33,7 +33,9 @@ def render_taken(locale: str, *, is_short: bool) -> Text:
     """Return the message for somebody who asked for a code with an address that belongs to an account already. It is
     sent instead of the code."""
     wording = templates_of(locale)
-    return Text("", wording.sms[TAKEN].render()) if is_short else wording.taken
+    if is_short:
+        return Text("", wording.sms[TAKEN].render())
+    return Text(wording.taken_subject, wording.taken_body.render(platform=mail_words(locale).platform) + "\n")
 
 
 def render_request(locale: str, base_url: str) -> Text:

@@ -14,7 +14,7 @@ from typing import Any, Final
 from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.util import yaml_files
-from services.notify.city import department_name
+from services.notify.city import current_site, department_name
 from services.notify.domain import Form
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES
@@ -186,7 +186,7 @@ class Security:
 
 @dataclass(frozen=True, slots=True)
 class MailWords:
-    """Words that only the HTML part of a mail has: the platform's name, and the words on a button."""
+    """The platform's name, and the words on a button in the HTML part of a mail."""
 
     platform: str
     button: str
@@ -209,7 +209,8 @@ class LocaleTemplates:
     security: Security
     code_subject: Template
     code_body: Template
-    taken: Text
+    taken_subject: str
+    taken_body: Template
     events: Mapping[str, Mapping[str, str]]
     html: MailWords
     sms: dict[str, Template]
@@ -385,7 +386,9 @@ def as_mail(text: Text, locale: str, link: str, name: str, progress: str = "") -
     `progress` is a second link, which shows the progress without signing in.
     """
     greeted = _one_line(name)[:_MAX_NAME_LENGTH]
-    body = templates_of(locale).mail.render(name=greeted, body=text.body, link=link, progress=progress)
+    body = templates_of(locale).mail.render(
+        name=greeted, body=text.body, link=link, progress=progress, platform=mail_words(locale).platform
+    )
     return Text(text.subject, body)
 
 
@@ -475,7 +478,13 @@ def how_to_rate(locale: str) -> str:
 
 
 def mail_words(locale: str) -> MailWords:
-    return templates_of(locale).html
+    words = templates_of(locale).html
+    return replace(words, platform=own_site_name(locale) or words.platform)
+
+
+def own_site_name(locale: str) -> str:
+    """Return the name that operators have given the platform. It is empty if they have not."""
+    return _one_line(in_language(current_site().get("name", {}), locale))
 
 
 def known_locale(*candidates: str | None) -> str:
@@ -511,7 +520,8 @@ def templates_of(locale: str) -> LocaleTemplates:
         ),
         code_subject=ENVIRONMENT.from_string(source["code"]["subject"]),
         code_body=ENVIRONMENT.from_string(source["code"]["body"]),
-        taken=Text(**source["taken"]),
+        taken_subject=source["taken"]["subject"],
+        taken_body=ENVIRONMENT.from_string(source["taken"]["body"]),
         events={
             event: {part: text.rstrip() for part, text in texts.items()} for event, texts in source["events"].items()
         },

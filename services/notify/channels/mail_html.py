@@ -9,7 +9,9 @@ from __future__ import annotations
 import re
 from html import escape
 
+from chassis.domain import site_colour
 from chassis.util.linkify import linkify
+from services.notify.city import current_site
 from services.notify.rendering import Text, mail_words
 
 _LINK = re.compile(r"https?://[!-~]+")
@@ -18,13 +20,13 @@ _WITH_WORDS = re.compile(rf"([^:：]{{1,60}})[:：] ?({_LINK.pattern})")
 _PARAGRAPHS = re.compile(r"\n\s*\n")
 
 _FONT = "font:16px/1.6 system-ui,-apple-system,'Segoe UI',Arial,sans-serif"
-_NAME = "margin:0 0 24px;padding:12px 16px;background:#0b5d63;color:#ffffff;font-weight:bold"
+_NAME = "margin:0 0 24px;padding:12px 16px;background:{colour};color:#ffffff;font-weight:bold"
 _CODE = (
     "margin:0 0 16px;padding:12px 16px;border:1px solid #808080;text-align:center;"
     "font:bold 32px/1.4 ui-monospace,Consolas,Menlo,monospace"
 )
 _BUTTON = (
-    "display:inline-block;padding:12px 24px;background:#0b5d63;color:#ffffff;border-radius:4px;"
+    "display:inline-block;padding:12px 24px;background:{colour};color:#ffffff;border-radius:4px;"
     "font-weight:bold;text-decoration:none"
 )
 _SMALL = "font-size:14px;overflow-wrap:anywhere;word-break:break-word"
@@ -38,7 +40,7 @@ def render_html(text: Text, locale: str, code: str = "") -> str:
     """
     words = mail_words(locale)
     *paragraphs, sender = _PARAGRAPHS.split(text.body.strip())
-    parts = [f'<p style="{_NAME}">{escape(words.platform)}</p>']
+    parts = [f'<p style="{_coloured(_NAME)}">{escape(words.platform)}</p>']
     if code:
         # one tap selects all of it
         parts.append(
@@ -58,6 +60,10 @@ def render_html(text: Text, locale: str, code: str = "") -> str:
         f'<div lang="{locale}" style="max-width:600px;margin:0 auto;padding:16px;overflow-wrap:anywhere;{_FONT}">\n'
         f"{content}\n</div>\n</body>\n</html>\n"
     )
+
+
+def _coloured(style: str) -> str:
+    return style.format(colour=current_site().get("colour", site_colour.DEFAULT))
 
 
 def _parts(paragraph: str, button: str) -> list[str]:
@@ -96,6 +102,6 @@ def _linkify(line: str) -> str:
 def _button(link: str, words: str) -> str:
     url = escape(link)
     return (
-        f'<p style="margin:24px 0 8px"><a href="{url}" style="{_BUTTON}">{escape(words)}</a></p>\n'
+        f'<p style="margin:24px 0 8px"><a href="{url}" style="{_coloured(_BUTTON)}">{escape(words)}</a></p>\n'
         f'<p style="margin:0 0 16px;{_SMALL}">{url}</p>'
     )

@@ -17,11 +17,13 @@ from functools import cache
 
 from services.notify.channels.base import Message, Refused
 from services.notify.channels.mail_html import render_html
-from services.notify.rendering import CODE
+from services.notify.rendering import CODE, own_site_name
 
 _ADDRESS = re.compile(r"([^\s@,;:<>()\[\]\\\"\x00-\x1f\x7f\ud800-\udfff]+)@([\w.-]+)")
 _DOT_ATOM = re.compile(r"[^.]+(\.[^.]+)*")
 _MAX_LINE_LENGTH = 78
+_MAX_WORD_LENGTH = 72
+"""With the header's name, an encoded word of this length fills a line."""
 
 
 def compose(sender: str, message: Message) -> bytes:
@@ -53,7 +55,7 @@ def address_of(sender: str) -> str:
 
 
 def _headers(sender: str, message: Message) -> Iterator[str]:
-    yield _from(sender)
+    yield _from(sender, own_site_name(message.locale))
     yield f"To: {_to(message.address)}\r\n"
     yield f"Subject: {_subject(message.text.subject)}\r\n"
     yield f"Date: {format_datetime(message.created_at)}\r\n"
@@ -69,7 +71,12 @@ def _headers(sender: str, message: Message) -> Iterator[str]:
 
 
 @cache
-def _from(sender: str) -> str:
+def _from(sender: str, platform: str) -> str:
+    """Return the header `From`. It has the platform's name, unless `sender` has one of its own."""
+    if platform and not parseaddr(sender)[0]:
+        # always encoded, so that no character of the name has a meaning in the header
+        name = Header(platform, "utf-8", maxlinelen=_MAX_WORD_LENGTH).encode(linesep="\r\n")
+        return f"From: {name}\r\n <{address_of(sender)}>\r\n"
     policy = SMTP if address_of(sender).isascii() else SMTPUTF8
     return str(SMTP.header_factory("From", sender).fold(policy=policy))
 

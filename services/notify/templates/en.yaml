@@ -14,7 +14,7 @@ mail: |
   Check the progress without signing in: {{ progress }}
   {% endif %}
 
-  OneHall
+  {{ platform }}
   This email was sent automatically. Please do not reply to it.
 
 # a one-time code, by mail. Variables: code, minutes
@@ -25,7 +25,7 @@ code:
 
     Enter the code on the page where you asked for it. Do not tell it to anybody: our staff never ask for it. If you did not ask for a code, you do not need to do anything.
 
-    OneHall
+    {{ platform }}
     This email was sent automatically. Please do not reply to it.
 
 # to an address that gets no code, because it has an account
@@ -40,7 +40,7 @@ taken:
 
     If you did not ask for a code, you do not need to do anything. Nobody has seen or changed anything in your account.
 
-    OneHall
+    {{ platform }}
     This email was sent automatically. Please do not reply to it.
 
 # in the HTML of every mail: the name at its top, and the button over a link
@@ -795,7 +795,7 @@ events:
       If you rated a service anonymously, please enter the code that you got then, and tell us whether the problem is solved. If you did not, you do not need to do anything.
 
   account.registered:
-    subject: "Welcome to OneHall"
+    subject: "Welcome to the service hall"
     body: |
       Your account is ready. You can use it on the web, in the app, at a kiosk and at the counter. Your applications and their progress are the same everywhere.
 

@@ -201,7 +201,7 @@ def test_a_new_account_is_welcomed_in_the_inbox_only(notify_database: Database, 
     with notify_database.transaction() as session:
         commands.welcome(session, envelope(AccountRegistered(wang.subject)))
     [message] = inbox(notify_database, wang)["items"]
-    assert message["subject"]["en"] == "Welcome to OneHall"
+    assert message["subject"]["en"] == "Welcome to the service hall"
     assert message["number"] is None
     assert deliveries(notify_database, wang) == []
 

@@ -10,12 +10,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.account_rendering import render_code, render_security_mail
+from chassis.domain.city_copy import COPY
+from services.notify.account_rendering import render_code, render_security_mail, render_taken
 from services.notify.channels.base import Message
 from services.notify.channels.mail_html import render_html
 from services.notify.channels.mail_mime import compose
 from services.notify.locales import LOCALES
-from services.notify.rendering import Text, mail_words, with_preferences_link
+from services.notify.rendering import Text, as_mail, mail_words, with_preferences_link
 
 LINK = "https://hall.example/cases/N-1?a=1&b=2"
 SMALLEST = {"html", "head", "meta", "title", "body", "div", "p", "br", "a", "span"}
@@ -102,3 +103,20 @@ def test_the_line_about_choices_is_a_link() -> None:
     assert f'OneHall<br>\nChoose what we write to you about, and how often: <a href="{url}">{url}</a></p>' in (
         render_html(text, "en")
     )
+
+
+@pytest.mark.parametrize("name", ["临江市政务服务网", '<b>"A", {{ 1 }} =?utf-8?q?=0D?='])
+def test_mails_have_the_name_and_the_colour_of_the_city(monkeypatch: pytest.MonkeyPatch, name: str) -> None:
+    monkeypatch.setattr(COPY, "site", {"name": dict.fromkeys(LOCALES, name), "colour": "#c8161d"})
+    for locale in LOCALES:
+        news = as_mail(Text("News", "Something happened."), locale, LINK, "")
+        for text in (news, render_code(locale, "123456", 5), render_taken(locale, is_short=False)):
+            message = Message("1", "wang@example.org", locale, text, datetime(2026, 1, 1, tzinfo=UTC), "case.accepted")
+            mail = message_from_bytes(compose("no-reply@hall.example", message), policy=policy.default)
+            assert [(each.display_name, each.addr_spec) for each in mail["From"].addresses] == [
+                (name, "no-reply@hall.example")
+            ]
+            plain, html = (part.get_content() for part in mail.iter_parts())
+            assert (name in plain, name in Page(html).texts, Page(html).tags <= SMALLEST) == (True, True, True)
+            assert ("OneHall" in plain + html, "#0b5d63" in html, "#c8161d" in html) == (False, False, True)
+    assert b"From: Hall <no-reply@hall.example>" in compose("Hall <no-reply@hall.example>", message)
