@@ -68,6 +68,9 @@ class Editor:
             412 if form and form.theirs else 422 if faults else 200,
             entry=entry,
             is_shipped=bool(shipped_of(self.kind, entry)),
+            is_translated=any(
+                len(entry.get(each.name, ())) > 1 for each in FIELDS[self.kind] if each.control == "text"
+            ),
             fields=FIELDS[self.kind],
             form=form or MergeResult(saved),
             faults=faults or {},
