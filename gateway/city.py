@@ -74,7 +74,13 @@ class CurrentCity:
         return found["name"] if (found := self.region(code)) else None
 
     def department_name(self, code: str | None) -> Text | None:
-        return found["name"] if (found := self.department(code)) else None
+        """Until a city has saved its directory, this lacks the departments that only staff or old cases use. Common
+        ones then have their usual name."""
+        if found := self.department(code):
+            return found["name"]
+        from chassis.domain import department_codes  # slow to load, and seldom needed
+
+        return department_codes.name_of(code) if code else None
 
     def hall_name(self, code: str | None) -> Text | None:
         return found["name"] if (found := self.hall(code)) else None

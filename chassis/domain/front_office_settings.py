@@ -14,6 +14,6 @@ class FrontOfficeSettings(Settings):
         description=(
             "the department that gets a message if no service resembles its text, and passes it on. It also sees what "
             "people [search for in vain](docs/staff/staff-work.md#what-to-improve). Without this setting, it is the "
-            "department with the most online services"
+            "department with the most online services, or else the first of the directory"
         ),
     )

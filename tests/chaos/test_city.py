@@ -29,10 +29,9 @@ def change_hall(**fields):
 def may_add_venue(platform, region):
     """Ask `rating` whether the hall's officer is competent in a region."""
     caller = {"subject": "officer5", "client": "web", "roles": ["officer"], "department": "civil-affairs", "hall": HALL}
-    rating = next(each for each in platform.programs if each.process == "gateway").environment
     response = httpx2.post(
-        f"{rating['ONEHALL_RATING_URL']}/rpc/add_place",
-        headers={"Authorization": f"Bearer {rating['ONEHALL_RPC_SECRET']}"},
+        f"{platform.environment['ONEHALL_RATING_URL']}/rpc/add_place",
+        headers={"Authorization": f"Bearer {platform.environment['ONEHALL_RPC_SECRET']}"},
         json={"args": [NAME, region, None], "kwargs": {}, "context": {"actor": caller}},
     )
     return not response.raise_for_status().json().get("error")

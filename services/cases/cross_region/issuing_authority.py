@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
+from chassis.domain import department_codes
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.office_directory import Places
 
@@ -38,6 +39,8 @@ def issuer_of(
     is_own = department in (None, item.department)
     code = item.authority if is_own else str(department)
     known = catalogue.authority_name(item) if is_own else catalogue.department_name(code)
+    # the process that gets seals has no directory, and would print the code
+    known = known or department_codes.name_of(code)
     office = places.issuers.get((code, region[:6]))
     if office is None:
         return Issuer(code, known)

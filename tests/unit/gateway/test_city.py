@@ -23,7 +23,8 @@ def test_names_come_from_the_directory_even_if_an_entry_is_closed() -> None:
     set_city(departments=[HOUSING | {"closed": True}])
     assert CATALOGUES["en"].word("department", "housing") == "Housing Bureau"
     assert CATALOGUES["zh-Hant"].office_word("hall", "civic-centre") == "市民中心政務大廳"
-    assert CATALOGUES["en"].word("department", "civil-affairs") == "civil-affairs"
+    assert CATALOGUES["en"].word("department", "justice") == "Justice Bureau"
+    assert CATALOGUES["en"].word("department", "parks") == "parks"
     assert city.current().open_departments == []
 
 

@@ -37,7 +37,7 @@ def test_another_department_decides_in_its_own_name() -> None:
     item = shipped().get("residence-permit")
     issuer = issuer_of(read_places(), shipped(), item, HERE, "market-regulation")
     assert (issuer.name or {})["zh-Hans"] == "广安市广安区市场监督管理局"
-    assert issuer_of(read_places(), shipped(), item, THERE, "housing").name is None
+    assert issuer_of(read_places(), shipped(), item, THERE, "parks").name is None
 
 
 def test_issuing_only_authority_is_no_transfer_target() -> None:
