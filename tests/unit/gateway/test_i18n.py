@@ -46,7 +46,6 @@ from services.cases.workflow.states import (
     SUSPENSION_REASONS,
     UNDER_WAY,
 )
-from services.identity.demo import DEPARTMENTS
 from services.notify.bulletins import cross_posts
 from services.notify.domain import FALLBACKS
 from services.notify.preferences import topics
@@ -212,7 +211,6 @@ def test_every_code_has_a_translation() -> None:
         *(f"second.{what}.{kind}" for what in ("by", "code") for kind in ("totp", "sms", "mail", "recovery")),
         *(f"{family}.{channel}" for channel in CHANNELS for family in ("channel", "where", "way")),
         *(f"{family}.{value}" for family, values in item_words().items() for value in values),
-        *(f"department.{department}" for department in DEPARTMENTS),
         *(f"papers.{where}" for where in PAPERS),
         *(f"paper-form.{form}" for form in PAPER_FORMS),
         *(f"check.{check}" for check in CHECKS),
