@@ -178,7 +178,8 @@ def _rows(plan: Plan, sheet: str, headings: _Headings, rows: Iterable[table_read
 
 def _cleaned(cell: str) -> str:
     """Remove invisible characters. Line breaks stay, because they separate names and opening hours."""
-    return "\n".join(filter(None, map(folded, typed.text(cell).splitlines()))) if cell else ""
+    lines = (" ".join(line.split()) for line in typed.text(cell).splitlines())
+    return "\n".join(filter(None, lines))
 
 
 def _why_no_entry(row: Row, headings: _Headings, cells: list[str]) -> str:

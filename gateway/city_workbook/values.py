@@ -18,8 +18,9 @@ _FLAGS: Final = {
     "closed": ((CLOSED, YES, "已停用", "关闭", "已关闭", "撤销", "closed"), (OPEN, NO, "启用", "在用", "开放", "open")),
     "only_issues": ((YES, "√", "✓", "y", "yes", "true", "1"), (NO, "×", "n", "no", "false", "0")),
 }
-_SEPARATORS: Final = re.compile(r"[、,，;；/／|+＋\n]|(?<=[^\x00-\x7f]{2}) (?=[^\x00-\x7f]{2})")
-_BLANK_IN_CHINESE: Final = re.compile(r"(?<=[^\x00-\x7f])\s+(?=[^\x00-\x7f])")
+_CHINESE: Final = "[·\u3000-\u9fff\uf900-\ufaff\uff00-\uffef\U00020000-\U0003ffff]"
+_SEPARATORS: Final = re.compile(rf"[、,，;；/／|+＋\n]|(?<={_CHINESE}{{2}}) (?={_CHINESE}{{2}})")
+_BLANK_IN_CHINESE: Final = re.compile(rf"(?<={_CHINESE})\s+(?={_CHINESE})")
 _ROUNDED: Final = re.compile(r"[0-9](?:\.[0-9]+)?E\+[0-9]+", re.IGNORECASE)
 # as `cases` stores a phone number, so that the same cell is no difference the second time
 _DASHES: Final = re.compile(r" *[-\u2010-\u2015\u2212\u2500\u30fc()][-\u2010-\u2015\u2212\u2500\u30fc() ]*")

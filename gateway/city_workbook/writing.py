@@ -27,7 +27,7 @@ _FORMATS: Final[dict[str, dict[str, Any]]] = {
     "text": {},
     "example": {"font_color": "#6b7280", "bg_color": "#f3f4f6"},
     "note": {"text_wrap": True, "bg_color": "#fff8e1", "valign": "vcenter"},
-    "hint": {"text_wrap": True, "font_color": "#4b5563", "font_size": 9, "valign": "top"},
+    "hint": {"text_wrap": True, "font_color": "#4b5563", "font_size": 9, "valign": "top", "right": 4},
     "heading": {"bold": True, "font_color": "#ffffff", "bg_color": "#1d4f91"},
 }
 

@@ -59,6 +59,7 @@ class _Services:
 
 
 @router.get("")
+@router.get("/import")
 async def show_upload(page: ThisPage) -> Response:
     _require_operator(page)
     return _render(page)
