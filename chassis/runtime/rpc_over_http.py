@@ -12,7 +12,8 @@ from chassis.util import clock
 from contracts.errors import ServiceError
 
 PATH = "/rpc/"
-_MAX_REQUEST_BYTES = 4_194_304
+_MAX_REQUEST_BYTES = 16_777_216
+"""As large as a message at the broker may be. A workbook with 20,000 staff is a request of about 5 MB."""
 
 
 def secret_of(key: str) -> str:
