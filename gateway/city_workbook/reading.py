@@ -28,7 +28,7 @@ _FORMULA_ERROR: Final = re.compile(r"#(?:N/A|[A-Z/0]+[!?])|Err:[0-9]+")
 # the name of an office alone is also how a list is signed
 _OFFICE_NAME: Final = re.compile(r"[^:：。]*(?:[局厅委会办室处科所]|中心|政府)(?:\s*[(（].*[)）])?")
 _COUNT: Final = re.compile(r"[0-9]*[人个条]?")
-_OUR_NOTES: Final = {each.note for layout in LAYOUTS for each in (layout, *layout.columns)}
+_OUR_NOTES: Final = {sheet.note for sheet in LAYOUTS} | {column.note for sheet in LAYOUTS for column in sheet.columns}
 
 
 class TooManyRows(Exception):

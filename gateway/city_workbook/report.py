@@ -75,9 +75,8 @@ def report_of(review: Review, translate: Catalogue, most: int | None = MAX_LISTE
                 groups.append(Group(title, change, listed, len(found) - len(listed)))
     ways = Counter(each["invitation"] for each in review.staff if each["invitation"])
     invitations = [translate(f"workbook.invited-{way}", count=f"{count:,}") for way, count in ways.items()]
-    return Report(
-        *(_findings(plan, each, translate) for each in (plan["errors"], plan["notices"])), groups, invitations
-    )
+    errors, notices = _findings(plan, plan["errors"], translate), _findings(plan, plan["notices"], translate)
+    return Report(errors, notices, groups, invitations)
 
 
 def _listed(difference: Difference, translate: Catalogue) -> tuple[str, list[tuple[str, str, str]]]:

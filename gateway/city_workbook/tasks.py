@@ -30,7 +30,8 @@ async def plan_of(content: bytes, source: CitySource, in_use: InUse) -> Plan:
     except FileRefused as error:
         # `image-size` is the sandbox's reason for too much memory or time
         return _refused("too-large" if error.reason in ("zip-bomb", "image-size") else "unreadable")
-    return await asyncio.to_thread(json.loads, result or b"")
+    plan: Plan = await asyncio.to_thread(json.loads, result or b"")
+    return plan
 
 
 async def workbook_of(directory: Directory, staff: Sequence[ListedStaff] = ()) -> bytes:

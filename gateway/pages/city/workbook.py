@@ -132,7 +132,13 @@ def _download(content: bytes, name: str, plain: str) -> Response:
 
 def _render(page: Page, status: int = 200, **values: Any) -> Response:
     done = page.request.query_params.get("done", "")
-    defaults = {"fault": "", "report": None, "sealed": "", "has_changed": False, "disables_missing": False}
+    defaults: dict[str, Any] = {
+        "fault": "",
+        "report": None,
+        "sealed": "",
+        "has_changed": False,
+        "disables_missing": False,
+    }
     is_from_file = city.current().city["source"] == "file"
     return page.render(
         "city/workbook.html", status, done=done, limits=LIMITS, is_from_file=is_from_file, **defaults | values
