@@ -138,6 +138,7 @@ def test_the_first_load_publishes_the_shipped_items(replica):
 @pytest.mark.parametrize("setting", [("ONEHALL_DEMO", "off"), ("ONEHALL_ENVIRONMENT", "production")])
 def test_outside_the_demo_shipped_items_get_fixes_and_none_is_added(cases_database, item, monkeypatch, setting):
     new = item | {"code": f"{item['code']}-new"}
+    cache.published(cases_database)
     with cases_database.transaction() as session:
         publishing.seed(session, [item], NOW)
     monkeypatch.setenv(*setting)
@@ -151,6 +152,7 @@ def test_operators_learn_which_items_are_still_those_of_the_demo(cases_database,
         with cases_database.transaction() as session:
             return readiness.get_readiness(session, Actor("jane", "web", roles=roles), cache.load(session))
 
+    cache.published(cases_database)
     with cases_database.transaction() as session:
         publishing.seed(session, [item], NOW)
     before = reported("operator")
