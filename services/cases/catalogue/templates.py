@@ -204,7 +204,8 @@ def _is_like(item: ServiceItem, template: ServiceItem) -> bool:
     if template.is_joint or item.is_joint:
         return template.is_joint and item.is_joint and item.description["parts"] != template.description["parts"]
     result, shipped = item.description["result"], template.description["result"]
-    return result["code"].startswith(f"{shipped['code']}-") and result["name"]["zh-Hans"] == shipped["name"]["zh-Hans"]
+    is_same: bool = result["name"]["zh-Hans"] == shipped["name"]["zh-Hans"]
+    return is_same and str(result["code"]).startswith(f"{shipped['code']}-")
 
 
 def _paper_of(kind: str) -> str:

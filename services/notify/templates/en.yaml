@@ -329,7 +329,7 @@ events:
       We no longer offer "{{ item }}" here, so you cannot submit your draft. We continue with applications that you have already submitted.
 
       {% if successor %}
-      If you still need the service, please apply for "{{ successor }}" instead.
+      If you still need the service, please apply for the new service "{{ successor }}" instead.
       {% else %}
       If you still need the service, please ask at a service hall.
       {% endif %}

@@ -332,6 +332,6 @@ def test_the_notice_of_a_withdrawal_names_the_successor(notify_database: Databas
         each["page"]: each for each in queries.present_inbox(page, lambda item: {"en": f"{item} card"}, "")["items"]
     }
     assert 'no longer offer "old card"' in shown["/items/new"]["body"]["en"]
-    assert 'apply for "new card" instead' in shown["/items/new"]["body"]["en"]
+    assert 'apply for the new service "new card" instead' in shown["/items/new"]["body"]["en"]
     assert "ask at a service hall" in shown["/items/old"]["body"]["en"]
     assert shown["/items/new"]["number"] is None
