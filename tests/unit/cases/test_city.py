@@ -194,7 +194,7 @@ def test_all_faults_of_the_site_settings_come_at_once():
         "icp_number": "12345678",
         "police_number": "蜀ICP备12345678号",
         "site_code": "123",
-        "links": [{"name": {"zh-Hans": "找错"}, "url": "http://example.org"}, {"url": "https://example.org"}],
+        "links": [{"name": {"zh-Hans": "找错"}, "url": "javascript:alert(1)"}, {"url": "https://example.org"}],
     }
     with pytest.raises(InvalidInput) as refused:
         site_rules.cleaned(site)
