@@ -19,6 +19,9 @@ hasher = PasswordHasher(memory_cost=19_456, time_cost=2, parallelism=1)
 # same time as for a known one
 DUMMY_HASH = "$argon2id$v=19$m=19456,t=2,p=1$ifY5t4p12n4DzyfVYQBULA$g6uKZFwVbSuRLw2f3vK9lwyOyr74YmZfYeyvFBNkEJU"
 
+INVITED_HASH = "$argon2id$v=19$m=19456,t=2,p=1$kzfoM8j4WIZDFEXqS43x7w$f2jCsMCNhAPS6QeJRZ1mj16IEJViLpKTMnT2RFjr2cI"
+"""Marks staff who have not chosen a password yet. No password fits it. It is stored, so it must never change."""
+
 
 def hash_password(password: str) -> str:
     return hasher.hash(without_blanks_around(password).encode("utf-8", "surrogatepass"))

@@ -15,7 +15,7 @@ from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import Client
-from services.identity.password_hashing import DUMMY_HASH
+from services.identity.password_hashing import INVITED_HASH
 
 _OWNERS_LOCK = 7_251_002
 """The number of an advisory lock in PostgreSQL. `lock_owners` takes this lock."""
@@ -32,11 +32,10 @@ IS_OPEN = (tables.accounts.c.closed_at.is_(None), tables.accounts.c.disabled_at.
 and only their sessions and tokens are valid."""
 
 IS_INVITED = (
-    f"(accounts.is_invited AND accounts.password_hash = '{DUMMY_HASH}'"
+    f"(accounts.password_hash IS NOT DISTINCT FROM '{INVITED_HASH}'"
     " AND NOT EXISTS (SELECT FROM upstream_links AS link WHERE link.subject = accounts.subject))"
 )
-"""The SQL condition that selects staff who have never been able to sign in. The column alone does not say so, because
-the previous release sets a password without clearing it."""
+"""The SQL condition that selects staff who have never been able to sign in."""
 
 _GET_ACCOUNT = Prepared.of("account", select(*_ACCOUNT).where(tables.accounts.c.subject == bindparam("of"), *IS_OPEN))
 _GET_CLIENT = Prepared.of("client", select(*_CLIENT).where(tables.clients.c.id == bindparam("of")))

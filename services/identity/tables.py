@@ -48,7 +48,6 @@ accounts = Table(
     # only set if the account was closed because it was merged into another account of the same person: the id of that
     # account, which has all its data now (`persons.joining`)
     Column("joined_to", Text),
-    Column("is_invited", Boolean, nullable=False, server_default="false"),  # read it as `store.IS_INVITED`
     Column("staff_number", Text),  # from a sheet of staff, which recognises the person by it
 )
 

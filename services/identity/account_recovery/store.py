@@ -136,9 +136,7 @@ def take(session: Session, recovery: str) -> Recovery | None:
 
 def set_password(session: Session, subject: str, password_hash: str) -> None:
     account = tables.accounts
-    session.execute(
-        update(account).where(account.c.subject == subject).values(password_hash=password_hash, is_invited=False)
-    )
+    session.execute(update(account).where(account.c.subject == subject).values(password_hash=password_hash))
 
 
 def get_recoverable(session: Session, subject: str | None) -> Account | None:

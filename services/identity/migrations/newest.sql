@@ -108,7 +108,6 @@ CREATE TABLE accounts (
     joined_to text,
     large_text boolean,
     paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
-    is_invited boolean DEFAULT false NOT NULL,
     staff_number text,
     CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3)))
 );

@@ -15,7 +15,7 @@ from services.identity.accounts.domain import LOCALES, Account, normalize_userna
 from services.identity.accounts.roles import Post, in_order
 from services.identity.identifiers.domain import Particulars, normalize_all
 from services.identity.identifiers.lookup import username_errors
-from services.identity.password_hashing import DUMMY_HASH
+from services.identity.password_hashing import INVITED_HASH
 from services.identity.staff import bulk_store, invitations
 from services.identity.staff.commands import record_changes
 from services.identity.staff.sheet_rows import MAX_NAME
@@ -64,7 +64,7 @@ def open_account(call: Call, new: NewMember) -> str:
 def open_accounts(tx: Transaction, members: Sequence[NewMember]) -> dict[str, str]:
     """Open accounts and invite their owners. Return the codes by subject, without those whose user name is taken."""
     # the first event of such an account has the number 1: it is registered when the invitation is accepted
-    unused = {"password_hash": DUMMY_HASH, "is_invited": True, "sequence": 0, "registered_at": tx.now}
+    unused = {"password_hash": INVITED_HASH, "sequence": 0, "registered_at": tx.now}
     columns = ("subject", "username", "name", "locale", "roles", "department", "hall")
     rows = [
         {name: getattr(new.account, name) for name in columns} | unused | {"staff_number": new.staff_number}

@@ -475,9 +475,10 @@ def test_a_department_outside_the_directory_is_only_warned_of(run, new_id, decla
 def test_staff_are_invited_again_and_their_slip_is_written(run, new_id, tmp_path):
     added = run("user", "add", new_id, "--invite", "--name", "王五", "--role", "clerk", "--hall", "civic-centre")
     first, second = json.loads(added[1])["invitation"], run("user", "invite", new_id)[1].strip()
+    assert second.startswith(f"{BASE}/join/")
     assert first != second
     file = tmp_path / "slips.pdf"
-    assert run("user", "invitations", str(file), "--user", new_id)[:2] == (0, f"{file}: 1 invitation\n")
+    assert run("user", "invitations", str(file), "--user", new_id) == (0, f"{file}: 1 invitation\n", "")
     printed = PdfReader(file).pages[0].extract_text().replace("\u200b", "")
     assert all(part in printed for part in ("临江政务", "王五", "市民中心", second.rpartition("/")[2]))
     assert file.stat().st_mode & 0o077 == 0
