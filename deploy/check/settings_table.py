@@ -110,7 +110,7 @@ def table() -> str:
     for (_, who, default, meaning), names in same.items():
         rows.append(f"| {_names(names)} | {who} | {default} | {_with_relative_links(meaning)} |")
     for names_of_none, who, meaning in OF_NO_CLASS:
-        rows.append(f"| {_names(names_of_none)} | {who} | | {meaning} |")
+        rows.append(f"| {_names(names_of_none)} | {who} | | {_with_relative_links(meaning)} |")
     return "\n".join(rows)
 
 
