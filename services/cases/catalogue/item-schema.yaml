@@ -10,6 +10,10 @@ properties:
   version: {type: integer, minimum: 1}
   online: {type: boolean}
   official_code: {type: string, minLength: 1, maxLength: 64}
+  # items with the same value are one service in several districts (siblings), and people see one card for them
+  service: {$ref: "#/$defs/item"}
+  # it was generated from a service guide, and has no questions of its own. Lists and the search put such items last
+  generated: {const: true}
   name: {$ref: "#/$defs/languages"}
   main_item: {$ref: "#/$defs/languages"}
   summary: {$ref: "#/$defs/languages"}
@@ -88,6 +92,22 @@ properties:
       # what the amount is for; joint items add up the amounts of their parts only if each says it
       per: {enum: [once, month, year, piece]}
   legal_basis: {$ref: "#/$defs/languages"}
+  # what the service guide says in its own words. It is only shown
+  guide:
+    type: object
+    additionalProperties: false
+    minProperties: 1
+    properties:
+      # who may apply
+      conditions: {$ref: "#/$defs/languages"}
+      # a fee without a known amount. An item that has neither this nor `fee` has an unknown fee
+      fee: {$ref: "#/$defs/languages"}
+      # a note on the time limits
+      time_limits: {$ref: "#/$defs/languages"}
+      place: {$ref: "#/$defs/languages"}
+      hours: {$ref: "#/$defs/languages"}
+      phone: {$ref: "#/$defs/languages"}
+      complaints: {$ref: "#/$defs/languages"}
   documents:
     type: array
     maxItems: 50
@@ -132,6 +152,10 @@ properties:
         megabytes: {type: integer, minimum: 1, maximum: 20}
         # by when the applicant has to bring it: a case is not filed without, unless it says acceptance
         needed: {enum: [filing, acceptance]}
+        # it is a form of the office, which may attach a blank and a sample. Word, WPS and Excel files are accepted, too
+        is_form: {type: boolean}
+        # it is the applicant's own ID card, which is not asked of an account of level 3
+        is_own_id: {type: boolean}
   steps:
     type: array
     minItems: 1
@@ -404,8 +428,6 @@ allOf:
         - promised_days
         - statutory_days
         - day_unit
-        - fee
-        - legal_basis
         - documents
         - steps
         - result

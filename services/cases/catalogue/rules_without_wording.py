@@ -23,6 +23,9 @@ _CHANGES_NO_FORM: Final = (
     "main_item",
     "wishes",
     "authority",
+    "service",
+    "generated",
+    "guide",
 )
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""
