@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import takewhile
@@ -57,6 +57,16 @@ class ServiceItem:
     @property
     def code(self) -> str:
         return str(self.description["code"])
+
+    @property
+    def service(self) -> str:
+        """The service that the item says it is in its region. `Catalogue.siblings` also compares names."""
+        return str(self.description.get("service", self.code))
+
+    @property
+    def is_generated(self) -> bool:
+        """Whether the item was generated from a service guide, and has no questions of its own."""
+        return "generated" in self.description
 
     @property
     def version(self) -> int:
@@ -222,6 +232,32 @@ def _required_in(schema: object) -> Iterator[str]:
             yield from _required_in(part)
 
 
+def _services_of(items: Iterable[ServiceItem]) -> Iterator[list[ServiceItem]]:
+    """Group items by their `service`, or else by their names. Equal names in one region are different services, so
+    there the department must tell which items belong together."""
+
+    def key(item: ServiceItem) -> Hashable:
+        main_item = item.description.get("main_item", item.name)
+        return item.description.get("service") or (item.name["zh-Hans"], main_item["zh-Hans"])
+
+    def has_one_per_region(group: list[ServiceItem]) -> bool:
+        return len({item.region for item in group}) == len(group)
+
+    for group in _grouped(sorted(items, key=lambda item: item.region), key):
+        if "service" in group[0].description or has_one_per_region(group):
+            yield group
+            continue
+        for part in _grouped(group, lambda item: item.department):
+            yield from [part] if has_one_per_region(part) else ([item] for item in part)
+
+
+def _grouped(items: Iterable[ServiceItem], key: Callable[[ServiceItem], Hashable]) -> Iterable[list[ServiceItem]]:
+    groups = dict[Hashable, list[ServiceItem]]()
+    for item in items:
+        groups.setdefault(key(item), []).append(item)
+    return groups.values()
+
+
 @dataclass(frozen=True, slots=True)
 class Filter:
     """A filter for service items. A field with several values matches any of them; `None` matches everything."""
@@ -372,6 +408,14 @@ class Catalogue:
 
     def is_withdrawn(self, code: str) -> bool:
         return code in self and self.get(code).is_withdrawn
+
+    def siblings(self, item: ServiceItem) -> list[ServiceItem]:
+        """Return the published items of the same service by region, this one included. A withdrawn item is alone."""
+        return self._siblings.get(item.code) or [item]
+
+    @cached_property
+    def _siblings(self) -> dict[str, list[ServiceItem]]:
+        return {item.code: siblings for siblings in _services_of(self._public) for item in siblings}
 
     def bundle_of(self, item: ServiceItem) -> dict[str, Any] | None:
         """Return the joint item that has this item as a part, if there is one."""
