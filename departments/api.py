@@ -70,6 +70,23 @@ class Fee(TypedDict):
     """what the amount is for"""
 
 
+class ItemGuide(TypedDict):
+    """What the service guide (办事指南) says in its own words. It is only shown."""
+
+    conditions: NotRequired[LanguageText | None]
+    """who may apply"""
+    fee: NotRequired[LanguageText | None]
+    """a fee without a known amount"""
+    time_limits: NotRequired[LanguageText | None]
+    """a note on the time limits"""
+    place: NotRequired[LanguageText | None]
+    hours: NotRequired[LanguageText | None]
+    phone: NotRequired[LanguageText | None]
+    """whom to ask"""
+    complaints: NotRequired[LanguageText | None]
+    """where to complain"""
+
+
 class ItemDocument(TypedDict):
     """A document that the item asks for. The applicant needs only one of its `proofs`."""
 
@@ -84,6 +101,10 @@ class ItemDocument(TypedDict):
     may_follow: NotRequired[bool | None]
     may_be_declared: NotRequired[bool | None]
     hint: NotRequired[LanguageText | None]
+    is_form: NotRequired[bool | None]
+    """whether it is a form of the office that people fill in"""
+    is_own_id: NotRequired[bool | None]
+    """whether it is the applicant's own ID card, which an account of level 3 need not send"""
     is_printed: NotRequired[bool | None]
     """whether the certificate shows this picture"""
     accept: NotRequired[list[str] | None]
@@ -258,6 +279,10 @@ class Item(TypedDict):
     """whether people can apply for it here"""
     withdrawn: NotRequired[ItemWithdrawal | None]
     """only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"""
+    service: NotRequired[str | None]
+    """items with the same value are one service in several districts"""
+    generated: NotRequired[bool | None]
+    """whether it was made from a service guide, and has the standard form"""
     name: LanguageText
     summary: NotRequired[LanguageText | None]
     kind: str
@@ -283,6 +308,8 @@ class Item(TypedDict):
     assurance: NotRequired[int | None]
     """the level of identity assurance that the applicant needs"""
     fee: NotRequired[Fee | None]
+    """without it, the amount is unknown: do not show it as free"""
+    guide: NotRequired[ItemGuide | None]
     legal_basis: NotRequired[LanguageText | None]
     documents: NotRequired[list[ItemDocument] | None]
     steps: NotRequired[list[ItemStep] | None]

@@ -35,6 +35,10 @@ class ItemDocument(BaseModel):
     may_follow: bool | None = None
     may_be_declared: bool | None = None
     hint: LanguageText | None = None
+    is_form: bool | None = Field(default=None, description="whether it is a form of the office that people fill in")
+    is_own_id: bool | None = Field(
+        default=None, description="whether it is the applicant's own ID card, which an account of level 3 need not send"
+    )
     is_printed: bool | None = Field(default=None, description="whether the certificate shows this picture")
     accept: list[str] | None = Field(
         default=None, description="the accepted types of file. Without it: pdf, jpeg and png"
@@ -226,6 +230,18 @@ class Wishes(BaseModel):
     granted: LanguageText | None = None
 
 
+class ItemGuide(BaseModel):
+    """What the service guide (办事指南) says in its own words. It is only shown."""
+
+    conditions: LanguageText | None = Field(default=None, description="who may apply")
+    fee: LanguageText | None = Field(default=None, description="a fee without a known amount")
+    time_limits: LanguageText | None = Field(default=None, description="a note on the time limits")
+    place: LanguageText | None = None
+    hours: LanguageText | None = None
+    phone: LanguageText | None = Field(default=None, description="whom to ask")
+    complaints: LanguageText | None = Field(default=None, description="where to complain")
+
+
 class ItemWithdrawal(BaseModel):
     successor: NamedItem | None = Field(description="the item that people use instead")
 
@@ -236,6 +252,12 @@ class Item(BaseModel):
     online: bool | None = Field(default=None, description="whether people can apply for it here")
     withdrawn: ItemWithdrawal | None = Field(
         default=None, description="only of a withdrawn item. It is in no list and cannot be filed, but its cases go on"
+    )
+    service: str | None = Field(
+        default=None, description="items with the same value are one service in several districts"
+    )
+    generated: bool | None = Field(
+        default=None, description="whether it was made from a service guide, and has the standard form"
     )
     name: LanguageText
     summary: LanguageText | None = None
@@ -258,7 +280,8 @@ class Item(BaseModel):
     statutory_days: int | None = None
     day_unit: Literal["working", "calendar"] | None = None
     assurance: int | None = Field(default=None, description="the level of identity assurance that the applicant needs")
-    fee: Fee | None = None
+    fee: Fee | None = Field(default=None, description="without it, the amount is unknown: do not show it as free")
+    guide: ItemGuide | None = None
     legal_basis: LanguageText | None = None
     documents: list[ItemDocument] | None = None
     steps: list[ItemStep] | None = None
