@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import unicodedata
 from collections.abc import Iterable, Mapping
+from contextvars import ContextVar
 from datetime import date, datetime
 from functools import cached_property, lru_cache
 from pathlib import Path
@@ -26,6 +27,9 @@ SITE_NAME = "site.name"
 MAX_HEADER_LENGTH = 200
 """How many characters of the header `Accept-Language` are read. No browser lists so many languages that it needs
 more."""
+
+UNTRANSLATED: ContextVar[set[str]] = ContextVar("untranslated")
+"""The texts that the current page shows in `DEFAULT` for lack of a translation (`gateway.web.untranslated`)."""
 
 _FOLDER = Path(__file__).parent / "locales"
 _LOCALES = {"zh-Hans": "zh_Hans_CN", "zh-Hant": "zh_Hant_HK", "en": "en_GB"}
@@ -136,10 +140,14 @@ class Catalogue:
         return frozenset(self._messages)
 
     def pick(self, text: Mapping[str, str] | str | None) -> str:
-        """Return a text of a service in this language. Services return texts in all three languages."""
+        """Return a text of a service in this language. Without a translation, its key is missing, or `en` has the
+        Chinese text."""
         if text is None or isinstance(text, str):
             return text or ""
-        return text.get(self.language) or text.get(DEFAULT) or next(iter(text.values()), "")
+        own, chinese = text.get(self.language), text.get(DEFAULT)
+        if chinese and (not own or (self.language == "en" and own == chinese)):
+            UNTRANSLATED.get(set()).add(chinese)
+        return own or chinese or next(iter(text.values()), "")
 
     def word(self, family: str, value: Any) -> str:
         """Return the word for a code, such as a status. If the code is newer than this catalogue, return the code

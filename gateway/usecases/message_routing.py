@@ -6,11 +6,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
+from contextlib import suppress
 from typing import Any, Final
 
 from chassis.domain.case_responses import CaseDetail
 from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
+from contracts.errors import Fault, InvalidInput, NotFound
 from contracts.typed import case_number
 from gateway import city
 from gateway.catalogue_cache import Items, ItemSearch
@@ -26,23 +27,30 @@ Target = tuple[dict[str, Any] | None, CaseDetail | None]
 
 
 async def write_message(
-    rpc: Rpc, items: Items, actor: Actor, message: dict[str, Any], number: str | None, key: str | None
+    rpc: Rpc, items: Items, actor: Actor, message: dict[str, Any], number: str | None, key: str | None, item: str = ""
 ) -> dict[str, Any]:
     """Save a message from a citizen to a department, and return it. With `number`, the message is about this case."""
-    competent, case = await find_target(rpc, items, actor, message, number)
+    competent, case = await find_target(rpc, items, actor, message, number, item)
     written: dict[str, Any] = await rpc.by(actor).call(rating.write_message, message, competent, case, key)
     return written
 
 
-async def find_target(rpc: Rpc, items: Items, actor: Actor, message: dict[str, Any], number: str | None) -> Target:
-    """Find out which department should answer a message. With `number`, it is the one of this case."""
+async def find_target(
+    rpc: Rpc, items: Items, actor: Actor, message: dict[str, Any], number: str | None, item: str = ""
+) -> Target:
+    """Find out which department should answer a message. With `number`, it is the one of this case. A question about
+    an `item` goes to the office in its region, unless the writer has chosen another department."""
     if number:
         if message.get("department"):
             raise InvalidInput([Fault(pointer="/department", rule="department", value="case")])
         # services do not call each other, so the gateway gives `rating` the case as its applicant may see it
         return None, await rpc.by(actor).call(cases.get_case, case_number(number, "/case"))
     if message.get("department"):
-        return await find_department(items, message["department"]), None
+        office = await find_department(items, message["department"])
+        with suppress(NotFound):
+            if item and (asked := await items.get(item))["department"] == office["department"]:
+                office = _office_of(asked)
+        return office, None
     return await _competent_for(items, message["text"]), None
 
 

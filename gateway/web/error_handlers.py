@@ -208,16 +208,17 @@ async def on_error(request: Request, error: Exception) -> Response:
 
 
 async def _withdrawn(request: Request, code: str) -> Response | None:
-    """Return the page that says that an item was withdrawn and names its successor, or None if it was not."""
+    """Return the page that says that an item is closed or withdrawn and what to do, or None if it is open."""
     request.app.state.items.forget(code)
     try:
         item = await request.app.state.items.get(code)
     except (ServiceError, InternalError):
         return None
-    if not item.get("withdrawn"):
+    if item.get("online", True) and not item.get("withdrawn"):
         return None
     page = await _page_of_visitor(request) or Page(request, None)
-    draft, status = request.path_params.get("draft"), 200 if request.method == "GET" else 409
+    draft = request.path_params.get("draft")
+    status = 200 if request.method == "GET" and (draft or item.get("withdrawn")) else 409
     return page.render("shared/item_withdrawn.html", status=status, item=item, draft=draft, is_error=True)
 
 

@@ -41,7 +41,7 @@ from gateway.branding.current import branding_of
 from gateway.catalogue_cache import Items
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
-from gateway.i18n import CATALOGUES, LANGUAGES, first_supported, is_language, preferred
+from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, is_language, preferred
 from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
 from gateway.rpc.client import rpc_of
@@ -57,6 +57,7 @@ from gateway.web.redirects import page_of
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
+from gateway.web.untranslated import with_lang
 
 RECOVERY_PLACEHOLDER = "<!-- unsent -->"
 UTF_8 = (b"utf-8", b"utf8")
@@ -96,6 +97,7 @@ class Page:
         self.items: Items = request.app.state.items
         self.cookies: Cookies = request.app.state.cookies
         self.translate = CATALOGUES[self._language()]
+        UNTRANSLATED.set(set())
         self.unread: int | None = None
         """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
         (`gateway.web.unread_badge`)."""
@@ -250,7 +252,7 @@ class Page:
                 html, double_submit_guard.seen_at(self.request, self.cookies, template, status), self.translate
             )
         named = {"Content-Language": self.translate.language, **self._refresh(idle), **(headers or {})}
-        response = HTMLResponse(html, status, named)
+        response = HTMLResponse(with_lang(html), status, named)
         self._set_cookies(response)
         if self.visitor and to_check:
             mark_notice_shown(self.cookies, response, self.visitor)

@@ -13,27 +13,28 @@ from starlette.responses import Response
 
 from contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from gateway.input_limits import MAX_MESSAGE
-from gateway.pages.feedback.message_form import KINDS, departments_of
+from gateway.pages.feedback.message_form import KINDS, departments_of, question_about
 from gateway.problems import describe_error
 from gateway.rpc_methods import rating
 from gateway.usecases.message_routing import find_target
 from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText
 
 router = APIRouter(prefix="/message")
 
 COMPLAINT: Final = "complaint"
-FIELDS: Final = ("kind", "text", "department", "case", "key")
+FIELDS: Final = ("kind", "text", "department", "case", "key", "item")
 SEND: Final = "send"
 CHECK: Final = "check"
 
 
 @router.get("")
-async def show_form(page: ThisPage, case: CaseNumberQuery = "") -> Response:
+async def show_form(page: ThisPage, case: CaseNumberQuery = "", item: SearchText = "") -> Response:
     _ = page.signed_in
     # the form contains the message's idempotency key, so that sending it twice writes one message
-    typed = {"kind": COMPLAINT, "text": "", "department": "", "case": case, "key": str(uuid.uuid4())}
-    return await _show(page, typed)
+    typed = {"kind": COMPLAINT, "text": "", "department": "", "case": case, "key": str(uuid.uuid4()), "item": ""}
+    return await _show(page, typed | await question_about(page, item))
 
 
 @router.post("")
@@ -56,7 +57,7 @@ async def write(page: ThisPage) -> Response:
 async def _send(page: Page, typed: Mapping[str, str]) -> Response:
     payload: dict[str, Any] = {"kind": typed["kind"], "text": typed["text"], "department": typed["department"] or None}
     try:
-        target = await find_target(page.rpc, page.items, page.actor, payload, typed["case"] or None)
+        target = await find_target(page.rpc, page.items, page.actor, payload, typed["case"] or None, typed["item"][:64])
         sent = await page.call(rating.write_at_counter, payload, *target, typed["key"] or None)
     except InvalidInput as error:
         errors = {

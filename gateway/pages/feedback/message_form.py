@@ -25,7 +25,7 @@ from gateway.web.search_params import SearchText
 router = APIRouter(prefix="/messages/new")
 
 KINDS: Final = ("question", "help", "complaint", "report", "suggestion", "praise")
-FIELDS: Final = ("kind", "text", "department", "case", "address", "latitude", "longitude", "public", "key")
+FIELDS: Final = ("kind", "text", "department", "case", "address", "latitude", "longitude", "public", "key", "item")
 EMPTY: Final[Mapping[str, str]] = MappingProxyType(dict.fromkeys(FIELDS, ""))
 FIELD_OF: Final = {"/place/point": "address", "/place/address": "address"}
 """The form's field for some errors, by the pointer of the error. For any other error, the field has the same name as
@@ -33,7 +33,9 @@ the pointer."""
 
 
 @router.get("")
-async def show_form(page: ThisPage, case: CaseNumberQuery = "", kind: str = "", text: SearchText = "") -> Response:
+async def show_form(
+    page: ThisPage, case: CaseNumberQuery = "", kind: str = "", text: SearchText = "", item: SearchText = ""
+) -> Response:
     """Show the form. `text` is what somebody has searched for in vain: it is the beginning of their question."""
     _ = page.signed_in
     if page.acting:
@@ -42,8 +44,18 @@ async def show_form(page: ThisPage, case: CaseNumberQuery = "", kind: str = "", 
     # the form contains the message's idempotency key, so that sending the form twice writes one message
     return await _show(
         page,
-        {**EMPTY, "kind": kind if kind in KINDS else KINDS[0], "text": text, "case": case, "key": str(uuid.uuid4())},
+        {**EMPTY, "kind": kind if kind in KINDS else KINDS[0], "text": text, "case": case, "key": str(uuid.uuid4())}
+        | await question_about(page, item),
     )
+
+
+async def question_about(page: Page, code: str) -> dict[str, str]:
+    """Return the fields that begin a question about a service item. Without a code, there are none."""
+    if not code:
+        return {}
+    item = await page.items.get(code)
+    text = page.translate("item.ask-begins", name=page.translate.pick(item["name"]))
+    return {"kind": KINDS[0], "text": text, "department": item["department"], "item": item["code"]}
 
 
 @router.post("")
@@ -55,7 +67,9 @@ async def write(page: ThisPage) -> Response:
         return await _show(page, typed, 422, {"pictures": picture_error}, pictures)
     message = _message(posted) | {"pictures": pictures}
     try:
-        written = await write_message(page.rpc, page.items, page.actor, message, number, typed["key"] or None)
+        written = await write_message(
+            page.rpc, page.items, page.actor, message, number, typed["key"] or None, typed["item"][:64]
+        )
     except InvalidInput as error:
         errors = {
             FIELD_OF.get(field_error["pointer"], field_error["pointer"][1:]): field_error

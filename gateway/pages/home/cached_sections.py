@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from gateway.i18n import Catalogue
 from gateway.web.templates import TEMPLATES
+from gateway.web.untranslated import with_lang
 
 FEW: Final = 20
 """Up to this number of services, the home page shows no themes. The services fit on one page of the list, so nobody
@@ -42,7 +43,8 @@ def render_sections(data: dict[str, Any], translate: Catalogue, base: str, *, is
         on_tiles = {tile["item"]["code"] for tile in tiles if tile["item"]}
         popular = [item for item in data["popular"] if item["code"] not in on_tiles][:MAX_POPULAR]
         subjects = data["themes"] if data["total"] > FEW else []
-        cached = CachedSections(data, parts.popular(popular), parts.tiles(tiles), parts.subjects(subjects))
+        rendered = parts.popular(popular), parts.tiles(tiles), parts.subjects(subjects)
+        cached = CachedSections(data, *(Markup(with_lang(str(each))) for each in rendered))  # noqa: S704 - escaped by Jinja
         _CACHE[translate.language, base, is_signed_in] = cached
     return cached
 

@@ -5,8 +5,11 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.pages.home.guide_prose import paragraphs
 from gateway.pages.home.procedure_diagram import draw, limit_in_words
 from gateway.web.page import ThisPage
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/items")
 
@@ -21,8 +24,18 @@ async def show_item(page: ThisPage, code: str) -> Response:
         limit_in_words(item[limit], unit, page.translate) if item.get(limit) is not None else ""
         for limit in ("promised_days", "statutory_days")
     )
-    procedure = draw(item, page.translate)
+    # the standard steps of a generated item describe filing here, and not the department's own counter
+    procedure = None if item.get("generated") and not item["online"] else draw(item, page.translate)
+    url = f"{page.request.app.state.settings.base_url}/items/{item['code']}"
     parts = [await page.items.get(part["item"]) for part in item.get("parts", ())]
     return page.render(
-        "home/item.html", item=item, parts=parts, procedure=procedure, promised=promised, statutory=statutory
+        "home/item.html",
+        item=item,
+        parts=parts,
+        procedure=procedure,
+        promised=promised,
+        statutory=statutory,
+        guide=item.get("guide", {}),
+        paragraphs=paragraphs,
+        qr=inline_svg(url) if page.channel is KIOSK_CHANNEL else "",
     )
