@@ -24,18 +24,30 @@ FIELDS: Final = {
 words are not announced."""
 
 
-def emit(session: Session, new_versions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]) -> None:
-    """Add an event for each item that was published before and has changed. The catalogue's revision must be locked."""
-    previous = [(each["code"], current[each["code"]].version) for each in new_versions if each["code"] in current]
+def emit(
+    session: Session,
+    new_versions: Sequence[dict[str, Any]],
+    current: Mapping[str, PublishedVersion],
+    limit: int | None = None,
+) -> None:
+    """Add an event for each item that was published before and has changed, or none if they are more than `limit`.
+    Nobody has relied on the rules of an imported guide that is closed. The catalogue's revision must be locked."""
+    known = ((each["code"], current[each["code"]]) for each in new_versions if each["code"] in current)
+    previous = [(code, each.version) for code, each in known if each.is_online or each.origin != "import"]
     # citizens were not told of a withdrawal, so a newer version is compared with the one that they knew
     before = {
         each["code"]: store.load_last_open(session, each["code"])[0] if WITHDRAWN in each else each
         for each in store.load_versions(session, previous)
     }
-    for each in new_versions:
-        if changed := changes_of(before.get(each["code"], each), each):
-            event = ItemChanged(each["code"], each["department"], each["region"], each["kind"], " ".join(changed))
-            outbox.add(session, event, sequence=each["version"], actor=SYSTEM)
+    compared = (each for each in new_versions if each["code"] in before and not _is_closed_guide(before[each["code"]]))
+    changes = [(each, changed) for each in compared if (changed := changes_of(before[each["code"]], each))]
+    for each, changed in changes if limit is None or len(changes) <= limit else ():
+        event = ItemChanged(each["code"], each["department"], each["region"], each["kind"], " ".join(changed))
+        outbox.add(session, event, sequence=each["version"], actor=SYSTEM)
+
+
+def _is_closed_guide(description: Mapping[str, Any]) -> bool:
+    return "generated" in description and not description["online"]
 
 
 def changes_of(before: Mapping[str, Any], now: Mapping[str, Any]) -> list[str]:

@@ -424,7 +424,6 @@ allOf:
   - if: {properties: {online: {const: true}}, not: {required: [parts]}}
     then:
       required:
-        - summary
         - promised_days
         - statutory_days
         - day_unit

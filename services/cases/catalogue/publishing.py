@@ -210,7 +210,7 @@ def _publish(
         if origin != IMPORT:
             # imported lists are not announced, because each import would announce thousands of items
             change_events.emit(session, new_versions, current)
-        store.add_versions(session, [(each, digest(each)) for each in new_versions], origin, at)
+        store.add_versions(session, [store.NewVersion(each, digest(each), origin) for each in new_versions], at)
         store.increment_revision(session)
     changed = sum(each["code"] in current for each in new_versions)
     return Published(len(new_versions) - changed, changed, unchanged, [each["code"] for each in new_versions])

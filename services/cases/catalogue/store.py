@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -18,7 +18,10 @@ _REVISION = text("SELECT revision FROM catalogue_revision")
 _LOCK = text("SELECT revision FROM catalogue_revision FOR UPDATE")
 _INCREMENT = text("UPDATE catalogue_revision SET revision = revision + 1 RETURNING revision")
 _PUBLISHED_VERSIONS = text(
-    "SELECT code, version, v.origin, v.digest, v.origin = 'file' AND v.content -> 'withdrawn' IS NOT NULL"
+    "SELECT code, version, v.origin, v.digest, v.origin = 'file' AND v.content -> 'withdrawn' IS NOT NULL,"
+    # an imported item begins closed, which saves decompressing thousands of contents
+    " (v.origin <> 'import' OR v.version > 1) AND v.content -> 'online' = 'true',"
+    " (v.origin <> 'import' OR v.version > 1) AND v.content ? 'form'"
     " FROM published_items JOIN item_versions v USING (code, version)"
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
@@ -30,6 +33,10 @@ _CONTENTS = text(
     "SELECT v.content FROM item_versions v"
     " JOIN jsonb_to_recordset(CAST(:wanted AS jsonb)) AS wanted(code text, version integer) USING (code, version)"
 )
+_SOURCES = text(
+    "SELECT code, source FROM published_items JOIN item_versions USING (code, version)"
+    " WHERE code = ANY(:codes) AND source IS NOT NULL"
+)
 _VERSION = text("SELECT content FROM item_versions WHERE code = :code AND version = :version")
 _LAST_OPEN = text(
     "SELECT content, origin FROM item_versions WHERE code = :code AND content -> 'withdrawn' IS NULL"
@@ -39,15 +46,15 @@ _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
 _ORDER = "order"
-_BATCH_SIZE = 5_000
+_BATCH_SIZE = 500
 """The number of rows in one statement. A round trip for each row would take longer than the rest of the import."""
 
 _ADD = text(
     """
     WITH added AS (
-        INSERT INTO item_versions (code, version, origin, content, digest, published_at)
-        SELECT content ->> 'code', (content ->> 'version')::integer, :origin, content, decode(digest, 'hex'), :at
-        FROM jsonb_to_recordset(CAST(:rows AS jsonb)) AS new(content jsonb, digest text)
+        INSERT INTO item_versions (code, version, origin, content, digest, source, published_at)
+        SELECT content ->> 'code', (content ->> 'version')::integer, origin, content, decode(digest, 'hex'), source, :at
+        FROM json_to_recordset(CAST(:rows AS json)) AS new(content jsonb, digest text, origin text, source json)
         RETURNING code, version
     )
     INSERT INTO published_items (code, version) SELECT code, version FROM added
@@ -64,6 +71,18 @@ class PublishedVersion:
     origin: str
     digest: bytes
     is_withdrawn: bool = False
+    is_online: bool = False
+    has_form: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class NewVersion:
+    """A version to save. It has no source if it was written in the long form."""
+
+    description: dict[str, Any]
+    digest: bytes
+    origin: str
+    source: dict[str, Any] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,8 +114,8 @@ def increment_revision(session: Session) -> int:
 
 def load_published_versions(session: Session) -> dict[str, PublishedVersion]:
     return {
-        code: PublishedVersion(version, origin, bytes(digest), is_withdrawn)
-        for code, version, origin, digest, is_withdrawn in session.execute(_PUBLISHED_VERSIONS)
+        code: PublishedVersion(version, origin, bytes(digest), *flags)
+        for code, version, origin, digest, *flags in session.execute(_PUBLISHED_VERSIONS)
     }
 
 
@@ -126,18 +145,30 @@ def load_version(session: Session, code: str, version: int) -> dict[str, Any] | 
     return None if content is None else _loaded(content)
 
 
+def load_sources(session: Session, codes: Iterable[str]) -> dict[str, dict[str, Any]]:
+    """Return the sources of those published items that have one. Siblings from one file all have the whole source."""
+    return {row.code: row.source for row in session.execute(_SOURCES, {"codes": list(codes)})}
+
+
 def load_last_open(session: Session, code: str) -> tuple[dict[str, Any], str]:
     """Return the content and the origin of an item's last version before it was withdrawn."""
     content, origin = session.execute(_LAST_OPEN, {"code": code}).one()
     return _loaded(content), origin
 
 
-def add_versions(session: Session, rows: Sequence[tuple[dict[str, Any], bytes]], origin: str, at: datetime) -> None:
-    """Save new versions with their digests, and publish them."""
-    for begin in range(0, len(rows), _BATCH_SIZE):
-        some = rows[begin : begin + _BATCH_SIZE]
-        new = [{"content": _stored(content), "digest": digest.hex()} for content, digest in some]
-        session.execute(_ADD, {"rows": json.dumps(new, ensure_ascii=False), "origin": origin, "at": at})
+def add_versions(session: Session, versions: Sequence[NewVersion], at: datetime) -> None:
+    """Save new versions, and publish them."""
+    for begin in range(0, len(versions), _BATCH_SIZE):
+        rows = [
+            {
+                "content": _stored(new.description),
+                "digest": new.digest.hex(),
+                "origin": new.origin,
+                "source": new.source,
+            }
+            for new in versions[begin : begin + _BATCH_SIZE]
+        ]
+        session.execute(_ADD, {"rows": json.dumps(rows, ensure_ascii=False), "at": at})
 
 
 def _stored(content: dict[str, Any]) -> dict[str, Any]:

@@ -16,9 +16,9 @@ from typing import Any, Final
 from chassis.util import yaml_files
 from contracts.city import Text
 from services.cases.catalogue import document_kinds, yaml_loader
-from services.cases.catalogue.data_import.item_lists import level_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import LANGUAGES, Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import level_of, merge_patch
 
 Description = dict[str, Any]
 
@@ -126,8 +126,8 @@ class Copier:
             "region": self.region.code,
             "level": level_of(self.region.code),
         }
-        item = _patched(
-            _patched(copy.deepcopy(template.description), _adaptations()[template.code].get("patch", {})), own
+        item = merge_patch(
+            merge_patch(copy.deepcopy(template.description), _adaptations()[template.code].get("patch", {})), own
         )
         if "cross_region" in item:
             # whether halls of other cities take applications is for those to agree
@@ -190,7 +190,7 @@ class Copier:
             can_be_fetched = "organisation" in giver or giver.get("department") in self.departments
         if document["source"] != "applicant":
             document |= {"source": "applicant", "needed": "acceptance"}
-        return document if can_be_fetched else _patched(document, dict.fromkeys(("keys", "compare", "answer_days")))
+        return document if can_be_fetched else merge_patch(document, dict.fromkeys(("keys", "compare", "answer_days")))
 
     def _open_items(self) -> list[ServiceItem]:
         return [*map(ServiceItem, self.copies.values()), *(each for each in self.catalogue.all() if each.is_online)]
@@ -211,14 +211,3 @@ def _is_like(item: ServiceItem, template: ServiceItem) -> bool:
 def _paper_of(kind: str) -> str:
     """Return the kind of document that stands for a result which no item of the city issues."""
     return f"paper-{kind}"
-
-
-def _patched(target: Description, patch: Mapping[str, Any]) -> Description:
-    """Apply a JSON Merge Patch (RFC 7386)."""
-    patched = dict(target)
-    for name, value in patch.items():
-        if value is None:
-            patched.pop(name, None)
-        else:
-            patched[name] = _patched(patched.get(name, {}), value) if isinstance(value, dict) else value
-    return patched

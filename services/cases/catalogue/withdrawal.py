@@ -16,6 +16,7 @@ from chassis.db.database import Session
 from services.cases.catalogue import cache, publishing, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.validation.item_rules import as_if_open
 
 
 def withdraw(
@@ -60,7 +61,7 @@ def restore(session: Session, codes: Collection[str], at: datetime) -> list[str]
         raise BrokenCatalogue(errors)
     if restored:
         others = [item.description for item in catalogue.all() if item.code not in restored]
-        publishing.require_valid([description for description, _ in restored.values()], others)
+        publishing.require_valid([as_if_open(description) for description, _ in restored.values()], others)
     _save(session, list(restored.values()), at)
     return list(restored)
 
@@ -95,7 +96,11 @@ def _errors_of(catalogue: Catalogue, codes: Collection[str], successor: str | No
 
 
 def _save(session: Session, versions: list[tuple[dict[str, Any], str]], at: datetime) -> None:
-    for description, origin in versions:
-        store.add_versions(session, [(description, publishing.digest(description))], origin, at)
     if versions:
+        sources = store.load_sources(session, (each["code"] for each, _ in versions))
+        new = [
+            store.NewVersion(each, publishing.digest(each), origin, sources.get(each["code"]))
+            for each, origin in versions
+        ]
+        store.add_versions(session, new, at)
         store.increment_revision(session)

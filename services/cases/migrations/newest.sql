@@ -625,6 +625,7 @@ CREATE TABLE item_versions (
     content jsonb NOT NULL,
     digest bytea NOT NULL,
     published_at timestamp with time zone NOT NULL,
+    source json,
     CONSTRAINT item_versions_origin_check CHECK ((origin = ANY (ARRAY['shipped'::text, 'file'::text, 'import'::text]))),
     CONSTRAINT item_versions_version_check CHECK ((version > 0))
 );
@@ -1102,7 +1103,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0086');
+INSERT INTO alembic_version VALUES ('0087');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -475,7 +475,7 @@ def test_granted_fields_keep_the_order_of_the_file(cases_database):
     names = ["licence_number", "scope", "credit_code", "area"]
     item["result"]["granted"]["properties"] = dict.fromkeys(names, field)
     with cases_database.transaction() as session:
-        store.add_versions(session, [(item, publishing.digest(item))], publishing.FILE, NOW)
+        store.add_versions(session, [store.NewVersion(item, publishing.digest(item), publishing.FILE)], NOW)
         version = item["code"], item["version"]
         for loaded in (store.load_version(session, *version), *store.load_versions(session, [version])):
             assert list(loaded["result"]["granted"]["properties"]) == names

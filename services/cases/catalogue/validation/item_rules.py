@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -39,20 +40,47 @@ _SIGNPOST_LANGUAGES = ("zh-Hans", "zh-Hant")
 _OLDEST = 150
 
 
-def errors_of(description: Any) -> list[ItemError]:
-    """Return every error of one item. If the structure is invalid, the other rules are not checked."""
-    code = str(description.get("code", "?")) if isinstance(description, dict) else "?"
-    found = [ItemError(code, error.json_path, error.message[:500]) for error in _validator().iter_errors(description)]
+def errors_of(description: Any, valid_parts: set[bytes] | None = None) -> list[ItemError]:
+    """Return every error of one item. If the structure is invalid, the other rules are not checked.
+
+    `valid_parts` collects the hashes of what was found valid, so that the form and the steps that a thousand guides
+    have in common are checked once.
+    """
+    valid_parts = set() if valid_parts is None else valid_parts
+    parts = description if isinstance(description, dict) else {}
+    code = str(parts.get("code", "?"))
+    hashes = {key: _hash(key, value) for key, value in parts.items()}
+    unchecked = item_schema()["properties"] | {key: True for key, each in hashes.items() if each in valid_parts}
+    errors = structure_validator().evolve(schema=item_schema() | {"properties": unchecked}).iter_errors(description)
+    found = [ItemError(code, error.json_path, error.message[:500]) for error in errors]
+    form = _hash(*(hashes.get(key) for key in ("form", "layout", "example")))
     if not found:
-        found = [
-            ItemError(code, json_path, message["en"], message) for json_path, message in _deeper_errors(description)
-        ]
+        of_form = _errors_of_form(description) if "form" in parts and form not in valid_parts else ()
+        found = [ItemError(code, path, text["en"], text) for path, text in (*of_form, *_deeper_errors(description))]
+    if not found:
+        valid_parts.update(hashes.values(), [form])
     return sorted(found)
 
 
+def as_if_open(description: dict[str, Any]) -> dict[str, Any]:
+    """Return a compiled or published item for validation: a closed one that keeps its form must be fit to open."""
+    return description | {"online": "form" in description}
+
+
+def _hash(*values: object) -> bytes:
+    return hashlib.sha256(repr(values).encode()).digest()
+
+
 @cache
-def _validator() -> Draft202012Validator:
-    strict = validation.compile_schema(yaml_files.read_shipped(_ITEM_SCHEMA))
+def item_schema() -> dict[str, Any]:
+    schema: dict[str, Any] = yaml_files.read_shipped(_ITEM_SCHEMA)
+    # with `$schema`, `evolve` would return a standard validator instead of ours
+    return {key: value for key, value in schema.items() if key != "$schema"}
+
+
+@cache
+def structure_validator() -> Draft202012Validator:
+    strict = validation.compile_schema(item_schema())
     # a blank text is valid here, because `_untranslated` reports it as not translated
     lenient = extend(type(strict), {"minLength": Draft202012Validator.VALIDATORS["minLength"]})  # type: ignore[no-untyped-call]
     return cast(Draft202012Validator, lenient(strict.schema, format_checker=validation.FORMATS))
@@ -61,8 +89,7 @@ def _validator() -> Draft202012Validator:
 def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     yield from _untranslated(description, LANGUAGES if description["online"] else _SIGNPOST_LANGUAGES)
     if "form" in description:
-        yield from _errors_of_form(description)
-        yield from _errors_of_granted(description)
+        yield from _errors_of_granted(description) if granted_in(description) else ()
         yield from _errors_of_result(description)
         yield from _errors_of_conditions(description)
         yield from _errors_of_confirmation(description)

@@ -18,11 +18,13 @@ def errors_of(new_versions: Sequence[dict[str, Any]], others: Iterable[dict[str,
     First each new item is checked by itself. If all are valid, proofs and joint items are checked across the whole
     catalogue, because a new item may break an old one.
     """
-    errors = [error for each in new_versions for error in item_rules.errors_of(each)]
-    return errors or _errors_across_items([*new_versions, *others], frozenset(each["code"] for each in new_versions))
+    valid_parts: set[bytes] = set()
+    errors = [error for each in new_versions for error in item_rules.errors_of(each, valid_parts)]
+    return errors or errors_across_items(new_versions, others)
 
 
-def _errors_across_items(all_items: list[dict[str, Any]], first: frozenset[str]) -> list[ItemError]:
+def errors_across_items(new_versions: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]]) -> list[ItemError]:
+    all_items, first = [*new_versions, *others], frozenset(each["code"] for each in new_versions)
     known = document_kinds_of(all_items)
     graph = ProofGraph.of(all_items, known)
     return sorted(

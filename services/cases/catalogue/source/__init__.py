@@ -1,0 +1,1 @@
+"""Sources: the short form in which service items are written, and their way into the catalogue."""

@@ -1,0 +1,180 @@
+"""Compiles a source to descriptions, one for each region (docs/editors/service-items.md).
+
+The compiler trusts the shape of its input: `checks` validates what people have written. It changes no source, and its
+output may share parts with the source and with the defaults.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any, Final
+
+from chassis.domain import department_codes
+from services.cases.catalogue import material_names
+from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.source.questions import compile_form, defaults
+from services.cases.catalogue.source.texts import in_all_languages, with_all_languages
+from services.cases.catalogue.validation.item_rules import item_schema
+
+Source = dict[str, Any]
+Description = dict[str, Any]
+
+ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions")
+_ONLY_ONLINE: Final = ("form", "layout", "example", "parts")
+_LEVELS: Final = ((10, "provincial"), (8, "municipal"), (6, "county"), (3, "township"))
+"""The number of zeros at the end of a region's twelve digits, and its level."""
+_DAYS_TO_FOLLOW: Final = 10
+
+
+def compile_source(source: Source, *, online: bool) -> list[Description]:
+    return [compile_item(source, code, online=online) for code in split_by_region(source)]
+
+
+def missing_to_open(source: Source) -> list[str]:
+    """Return the keys without which the service cannot be filed. The compiler never invents them."""
+    own = [each for each in split_by_region(source).values() if "parts" not in each]
+    return [key for key in ("promised_days", "statutory_days") if any(key not in each for each in own)]
+
+
+def split_by_region(source: Source) -> dict[str, Source]:
+    """Return the source of each item with its region's overrides, by the item's code. The item of `region` has the
+    source's own code, so that it stays the same item when `regions` are added."""
+    if "regions" not in source:
+        return {source["code"]: source}
+    shared = {"service": source["code"]} | {key: value for key, value in source.items() if key != "regions"}
+    first = str(source.get("region", ""))
+    siblings = []
+    for region, overrides in (({first: {}} if first else {}) | source["regions"]).items():
+        # an official code names one region's item
+        own = {} if region == first else {"code": f"{source['code']}-{region}", "region": region, "official_code": None}
+        siblings.append(merge_patch(shared, own | (overrides or {})))
+    return {each["code"]: each for each in siblings}
+
+
+def compile_item(source: Source, code: str, *, online: bool) -> Description:
+    """Return the description of one of the source's items."""
+    own = split_by_region(source)[code]
+    region = str(own["region"])
+    item = {"version": 1, "kind": "public-service", "level": level_of(region), "audience": "individual"}
+    item |= {key: value for key, value in own.items() if key not in ONLY_IN_SOURCES}
+    item |= {"online": online, "region": region}
+    if name := department_codes.name_of(own["department"]):
+        item.setdefault("department_name", name)
+    if "asks" in own or "form" in own:
+        item.pop("generated", None)
+    _expand_short_forms(item)
+    has_procedure = "parts" not in own and (online or not missing_to_open(own))
+    if has_procedure or "result" in own:
+        item["result"] = _result(own, source["code"])
+    if has_procedure:
+        item = defaults()["item"] | {"steps": _steps([defaults()["steps"]["decide"]])} | item
+    if "documents" in item:
+        _expand_documents(item)
+    if online:
+        item = {"channels": defaults()["item"]["channels"]} | item | ({} if "form" in own else compile_form(own))
+    description: Description = with_all_languages(
+        {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
+    )
+    return description
+
+
+def level_of(region: str) -> str:
+    return next((level for zeros, level in _LEVELS if region.ljust(12, "0").endswith("0" * zeros)), "village")
+
+
+def merge_patch(target: Any, patch: Mapping[str, Any]) -> dict[str, Any]:
+    """Apply a JSON Merge Patch (RFC 7386)."""
+    patched = dict(target) if isinstance(target, dict) else {}
+    for name, value in patch.items():
+        if value is None:
+            patched.pop(name, None)
+        else:
+            patched[name] = merge_patch(patched.get(name), value) if isinstance(value, dict) else value
+    return patched
+
+
+def _expand_short_forms(item: Description) -> None:
+    if keywords := item.pop("keywords", None):
+        given = keywords if isinstance(keywords, dict) else {}
+        words = [in_all_languages(each) for each in given.get("zh-Hans", next(iter(given.values()), keywords))]
+        item["keywords"] = {tag: [each[tag] for each in words] for tag in LANGUAGES} | given
+    if not isinstance(item.get("fee", {}), dict):
+        amount = f"{Decimal(str(item['fee'])).normalize():f}"
+        paid = {"amount": str(item["fee"]), "text": {"zh-Hans": f"{amount}元", "en": f"{amount} yuan"}}
+        item["fee"] = {"amount": "0", "text": defaults()["texts"]["free"]} if amount == "0" else paid
+    if isinstance(item.get("questions"), dict):
+        item["questions"] = [{"question": question, "answer": answer} for question, answer in item["questions"].items()]
+    if "steps" in item and isinstance(item["steps"][0], str):
+        item["steps"] = _steps(item["steps"])
+    if "counts_once" in item and "service" in item:
+        item["counts_once"] = [
+            {"shared_as": f"service-{_hash(item['service'], *each['answers'])}"} | each for each in item["counts_once"]
+        ]
+
+
+def _steps(names: Sequence[Any]) -> list[dict[str, Any]]:
+    """Return the usual procedure, with these steps of officers after the acceptance. The last one decides."""
+    codes = [*(f"step-{_hash(name)}" for name in names[:-1]), "decide"]
+    following = [*([code] for code in codes[1:]), ["issue", "refuse"]]
+    steps = [
+        ("apply", "applicant", ["accept"]),
+        ("accept", "clerk", ["correct", codes[0]]),
+        ("correct", "applicant", ["accept"]),
+        *((code, "officer", after) for code, after in zip(codes, following, strict=True)),
+        ("issue", "platform", []),
+        ("refuse", "officer", []),
+    ]
+    named = defaults()["steps"] | dict(zip(codes, names, strict=True))
+    return [{"code": code, "name": named[code], "role": role, "next": after} for code, role, after in steps]
+
+
+def _result(source: Source, code: str) -> dict[str, Any]:
+    written = source.get("result", {})
+    result = {
+        "code": f"{code}-result" if re.fullmatch("[a-z0-9-]{2,57}", code) else f"result-{_hash(code)}",
+        "name": defaults()["texts"]["decision"],
+        "form": "decision",
+        "electronic": False,
+        **({} if "form" in source else {"fields": ["full_name", "id_document", "id_number"]}),
+        **({"name": written} if isinstance(written, str) else written),
+    }
+    is_plain = result["form"] == "decision" and not result["electronic"]
+    return ({"delivery": ["download", "counter"]} if is_plain else {}) | result
+
+
+def _expand_documents(item: Description) -> None:
+    documents = item["documents"]
+    if isinstance(documents, dict):
+        papers: dict[str, Any] = {}
+        service = item.get("service", item["code"])
+        documents = item["documents"] = [_document(code, each, service, papers) for code, each in documents.items()]
+        item |= {"papers": papers | item.get("papers", {})} if papers else {}
+    may_follow = any(each.get("may_follow") for each in documents)
+    item.setdefault("provisional_acceptance", {"open": may_follow} | ({"days": _DAYS_TO_FOLLOW} if may_follow else {}))
+    item.setdefault("commitment", {"open": any(each.get("may_be_declared") for each in documents)})
+
+
+def _document(code: str, written: str | dict[str, Any], service: str, papers: dict[str, Any]) -> dict[str, Any]:
+    """Return a document, and add its kind to `papers` if it names none."""
+    own: dict[str, Any] = {"name": written} if isinstance(written, str) else dict(written)
+    name = in_all_languages(own["name"])
+    document = {"code": code, "required": not own.pop("optional", False), "source": "applicant", "electronic": True}
+    document |= own
+    if document["source"] == "applicant":
+        tests = {"is_form": material_names.is_form, "is_own_id": material_names.is_own_id}
+        document |= {key: True for key, test in tests.items() if key not in own and test(name["zh-Hans"])}
+    if "proofs" in own:
+        return document
+    if document.get("is_own_id"):
+        return document | {"proofs": ["resident-identity-card"]}
+    # people are offered their earlier files of the same kind, but one service's 申请表 is of no use for another
+    kind = f"paper-{_hash(*name.values(), service if document.get('is_form') else '')}"
+    papers[kind] = {"name": name}
+    return document | {"proofs": [kind]}
+
+
+def _hash(*texts: str) -> str:
+    return hashlib.sha256("\0".join(texts).encode()).hexdigest()[:12]

@@ -1,0 +1,94 @@
+# What the compiler adds to a source. A change here reaches a published item only with its next version.
+item:
+  day_unit: working
+  documents: []
+  channels: [hall, web, app, kiosk]
+  questions: []
+  cross_region: {scope: city}
+texts:
+  applicant: {zh-Hans: 申请人, en: About you}
+  free: {zh-Hans: 不收费, en: No fee}
+  decision: {zh-Hans: 准予办理决定书, zh-Hant: 准予辦理決定書, en: Decision of approval}
+steps:
+  apply: {zh-Hans: 申请, en: Application}
+  accept: {zh-Hans: 核对材料, en: Checking the documents}
+  correct: {zh-Hans: 补充材料（一次说清）, en: Adding what is missing (we name everything at once)}
+  decide: {zh-Hans: 审核, en: Review and decision}
+  issue: {zh-Hans: 发放结果, en: Issuing the result}
+  refuse: {zh-Hans: 不予办理，说明理由, en: "Refusal, with the reasons"}
+# the kinds of questions: the field of the form, with an answer for the example
+kinds:
+  text: {type: string, minLength: 1, maxLength: 100, example: 示例}
+  long-text: {type: string, minLength: 1, maxLength: 1000, example: 示例}
+  yes-no: {type: boolean, example: true}
+  number: {type: integer, minimum: 0, maximum: 999999999, example: 1}
+  decimal: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,4})?$", maxLength: 17, example: "12.5"}
+  amount: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,2})?$", maxLength: 15, example: "100.00"}
+  date: {type: string, format: date, maxLength: 10, example: "2025-03-01"}
+  phone: {type: string, format: telephone, maxLength: 28, example: "13800138000"}
+  email: {type: string, format: email, maxLength: 200, example: li@example.org}
+  id-number: {type: string, format: citizen-id, maxLength: 18, example: "440524188001010014"}
+  credit-code: {type: string, format: credit-code, maxLength: 18, example: 91350100M000100Y43}
+  postal-code: {type: string, pattern: "^[0-9]{6}$", maxLength: 6, example: "638000"}
+  bank-account: {type: string, pattern: "^[0-9]{10,25}$", maxLength: 25, example: "6222020200112233445"}
+  code: {type: string, minLength: 1, maxLength: 40, example: "2025031"}
+  choice: {type: string}
+  # GB/T 3304
+  ethnicity:
+    type: string
+    choices: [
+      汉族, 蒙古族, 回族, 藏族, 维吾尔族, 苗族, 彝族, 壮族, 布依族, 朝鲜族, 满族, 侗族, 瑶族, 白族, 土家族, 哈尼族, 哈萨克族, 傣族, 黎族, 傈僳族,
+      佤族, 畲族, 高山族, 拉祜族, 水族, 东乡族, 纳西族, 景颇族, 柯尔克孜族, 土族, 达斡尔族, 仫佬族, 羌族, 布朗族, 撒拉族, 毛南族, 仡佬族, 锡伯族,
+      阿昌族, 普米族, 塔吉克族, 怒族, 乌孜别克族, 俄罗斯族, 鄂温克族, 德昂族, 保安族, 裕固族, 京族, 塔塔尔族, 独龙族, 鄂伦春族, 赫哲族, 门巴族,
+      珞巴族, 基诺族, 其他]
+# the questions below are written as in a source. Every form begins with these
+applicant:
+  full_name: {title: {zh-Hans: 姓名, en: Full name}, known: name, example: 李桂芳}
+  id_document:
+    title: {zh-Hans: 证件类型, en: Identity document}
+    known: identity-document
+    optional: true
+    choices:
+      id_number:
+        zh-Hans: 居民身份证、港澳台居民居住证
+        en: Resident identity card, or residence permit for Hong Kong, Macao and Taiwan residents
+      home_return_permit: {zh-Hans: 港澳居民来往内地通行证, en: Mainland Travel Permit for Hong Kong and Macao Residents}
+      taiwan_permit: {zh-Hans: 台湾居民来往大陆通行证, en: Mainland Travel Permit for Taiwan Residents}
+      permanent_resident_card: {zh-Hans: 外国人永久居留身份证, en: Foreign Permanent Resident ID Card}
+    schema: {default: id_number}
+  id_number:
+    title: {zh-Hans: 证件号码, en: ID number}
+    hint:
+      zh-Hans: 身份证号码18位，末位可能是X；通行证请按证件填写
+      en: An identity card number has 18 characters, and the last one may be X. For a permit, enter the number as it is on the document.
+    kind: id-number
+    known: id-number
+    schema: {format: identity-document, x-document: id_document}
+    example: 11010519491231002X
+  telephone:
+    title: {zh-Hans: 联系电话, zh-Hant: 聯絡電話, en: Phone number}
+    hint:
+      zh-Hans: 手机、座机都可以，座机请加区号。没有电话可以不填
+      en: A mobile number, or a landline with its area code. If you have no phone, leave this empty.
+    kind: phone
+    known: phone
+    optional: true
+    example: "13912340987"
+# what a source can add with `applicant`
+more_of_applicant:
+  birth_date: {title: {zh-Hans: 出生日期, en: Date of birth}, kind: date, known: birth-date, not_after: [today], example: "1949-12-31"}
+  address: {title: {zh-Hans: 现居住地址, en: Current address}, known: address, min: 4, max: 200, example: 幸福路5号}
+  registered_address: {title: {zh-Hans: 户籍地址, en: Registered address}, known: registered-address, min: 4, max: 200, example: 幸福路5号}
+  email: {title: {zh-Hans: 电子邮箱, en: Email address}, kind: email, known: mail, optional: true}
+  employer: {title: {zh-Hans: 工作单位, en: Employer}, known: employer}
+  bank: {title: {zh-Hans: 开户银行, en: Bank}, known: bank}
+  bank_account: {title: {zh-Hans: 银行账号, zh-Hant: 銀行帳號, en: Account number}, kind: bank-account, known: bank-account}
+# of a source without `asks`
+remark:
+  title: {zh-Hans: 补充说明, en: Anything to add}
+  asks:
+    remark:
+      title: {zh-Hans: 备注, en: Remark}
+      hint: {zh-Hans: 还有什么要告诉工作人员的，可以写在这里, en: Write here anything else that the office should know.}
+      kind: long-text
+      optional: true

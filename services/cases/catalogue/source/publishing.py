@@ -1,0 +1,189 @@
+"""Publishes sources in two steps. Planning compiles and validates without a lock, and `apply` is one short write.
+
+Sources are compared, not their descriptions: a release with other defaults must not make every item look changed.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Final
+
+from chassis.db.database import Database, Session
+from services.cases.catalogue import change_events, store
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.publishing import IMPORT, Published, digest
+from services.cases.catalogue.source.compiler import Source, compile_item, missing_to_open, split_by_region
+from services.cases.catalogue.store import NewVersion, PublishedVersion
+from services.cases.catalogue.validation import item_rules, rules
+
+EDITED: Final = "edited"
+WITHDRAWN: Final = "withdrawn"
+UNKNOWN: Final = "unknown"
+NO_SOURCE: Final = "no-source"
+MISSING_LIMIT: Final = "missing-limit"
+"""The reasons for which an item is skipped."""
+
+MAX_BULLETINS: Final = 20
+"""An import that changes the rules of more open services announces none, because they would bury all other news."""
+
+Progress = Callable[[int, int], object]
+"""Is called after each item, with the number of those that are done and of all."""
+Outcome = NewVersion | str | None
+"""What becomes of an item: a new version, the reason for skipping it, or None if it is unchanged."""
+Decide = Callable[[str, PublishedVersion | None, Source | None], Outcome]
+"""Takes an item's code, its published version and the source of that. It may raise `BrokenCatalogue`."""
+
+
+@dataclass
+class Plan:
+    """What publishing would do to the catalogue that has the versions `current`."""
+
+    decide: Decide
+    current: Mapping[str, PublishedVersion]
+    max_bulletins: int | None = None
+    outcomes: dict[str, Outcome] = field(default_factory=dict)
+
+    @property
+    def versions(self) -> dict[str, NewVersion]:
+        return {code: each for code, each in self.outcomes.items() if isinstance(each, NewVersion)}
+
+    @property
+    def new(self) -> list[str]:
+        return [code for code in self.versions if code not in self.current]
+
+    @property
+    def changed(self) -> list[str]:
+        return [code for code in self.versions if code in self.current]
+
+    @property
+    def unchanged(self) -> list[str]:
+        return [code for code, each in self.outcomes.items() if each is None]
+
+    @property
+    def skipped(self) -> dict[str, str]:
+        return {code: each for code, each in self.outcomes.items() if isinstance(each, str)}
+
+    def add(
+        self, codes: Collection[str], sources: Mapping[str, Source], progress: Progress | None = None
+    ) -> list[ItemError]:
+        """Decide what becomes of these items, and return the errors that each has by itself."""
+        errors: list[ItemError] = []
+        valid_parts: set[bytes] = set()
+        for done, code in enumerate(codes, 1):
+            try:
+                outcome = self.outcomes[code] = self.decide(code, self.current.get(code), sources.get(code))
+                if isinstance(outcome, NewVersion):
+                    errors += item_rules.errors_of(item_rules.as_if_open(outcome.description), valid_parts)
+            except BrokenCatalogue as broken:
+                errors += broken.errors
+            if progress:
+                progress(done, len(codes))
+        return errors
+
+
+def plan_import(database: Database, sources: Sequence[Source], progress: Progress | None = None) -> Plan:
+    """Plan to publish imported guides. A new one is closed, and the others stay open or closed. Raise
+    `BrokenCatalogue`."""
+    by_code = {code: source for source in sources for code in split_by_region(source)}
+
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+        source, online = by_code[code], before is not None and before.is_online
+        if before and before.origin != IMPORT:
+            return WITHDRAWN if before.is_withdrawn else EDITED
+        if is_same(source, stored):
+            return None
+        if before and before.has_form and missing_to_open(source):
+            return MISSING_LIMIT
+        return next_version(source, code, before, IMPORT, online=online)
+
+    return make_plan(database, by_code, decide, MAX_BULLETINS, progress)
+
+
+def plan_opening(database: Database, codes: Iterable[str], *, online: bool, progress: Progress | None = None) -> Plan:
+    """Plan to open or to close items. Raise `BrokenCatalogue`, for example for closing a part of a joint item."""
+
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+        if before is None or before.is_withdrawn:
+            return WITHDRAWN if before else UNKNOWN
+        if before.is_online == online:
+            return None
+        if stored is None:
+            return NO_SOURCE
+        if online and missing_to_open(split_by_region(stored)[code]):
+            return MISSING_LIMIT
+        return next_version(stored, code, before, before.origin, online=online)
+
+    return make_plan(database, dict.fromkeys(codes), decide, 0, progress)
+
+
+def make_plan(
+    database: Database,
+    codes: Collection[str],
+    decide: Decide,
+    max_bulletins: int | None = None,
+    progress: Progress | None = None,
+) -> Plan:
+    with database.transaction() as session:
+        plan = Plan(decide, store.load_published_versions(session), max_bulletins)
+        sources = store.load_sources(session, codes)
+    if errors := plan.add(codes, sources, progress):
+        raise BrokenCatalogue(errors)
+    with database.transaction() as session:
+        _require_valid_together(session, plan)
+    return plan
+
+
+def apply(session: Session, plan: Plan, at: datetime) -> Published:
+    """Publish all of the plan or nothing. Items that somebody has changed since it was made are planned again, so read
+    `plan.skipped` afterwards. Raise `BrokenCatalogue`."""
+    store.lock(session)
+    current = store.load_published_versions(session)
+    if current != plan.current:
+        stale = [code for code in plan.outcomes if current.get(code) != plan.current.get(code)]
+        plan.current = current
+        if errors := plan.add(stale, store.load_sources(session, stale)):
+            raise BrokenCatalogue(errors)
+        _require_valid_together(session, plan)
+    if versions := plan.versions:
+        if plan.max_bulletins != 0:
+            change_events.emit(session, [each.description for each in versions.values()], current, plan.max_bulletins)
+        store.add_versions(session, list(versions.values()), at)
+        store.increment_revision(session)
+    return Published(len(plan.new), len(plan.changed), len(plan.unchanged), list(versions))
+
+
+def next_version(
+    source: Source, code: str, before: PublishedVersion | None, origin: str, *, online: bool
+) -> NewVersion:
+    version = source.get("version", before.version + 1 if before else 1)
+    # running cases read the published form, so only a guide that was never open goes without one
+    keeps_form = "generated" not in source or "asks" in source or (before is not None and before.has_form)
+    has_form = online or (keeps_form and not missing_to_open(split_by_region(source)[code]))
+    description = compile_item(source, code, online=has_form) | {"version": version, "online": online}
+    stored = {key: value for key, value in source.items() if key != "version"}
+    return NewVersion(description, digest(description), origin, stored)
+
+
+def is_same(source: Source, stored: Source | None) -> bool:
+    """Compare two sources. The order of keys counts only where people see it."""
+
+    def comparable(whole: Source) -> dict[str, object]:
+        ordered = ("asks", "documents", "questions", "result", "regions")
+        return {key: json.dumps(each) if key in ordered else each for key, each in whole.items() if key != "version"}
+
+    return stored is not None and comparable(source) == comparable(stored)
+
+
+def _require_valid_together(session: Session, plan: Plan) -> None:
+    if not (versions := plan.versions):
+        return
+    new = [each.description for each in versions.values()]
+    others = [(code, each.version) for code, each in plan.current.items() if code not in versions]
+    # imported guides refer to no other item, so their thousands are loaded only if something seems to be missing
+    for wanted in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):
+        if not (errors := rules.errors_across_items(new, store.load_versions(session, wanted))):
+            return
+    raise BrokenCatalogue(errors)
