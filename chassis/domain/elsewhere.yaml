@@ -266,7 +266,8 @@ business:
     en: >-
       Take your business licence and your identity card to the counter. Before you close a business, settle its taxes at
       the Taxation Bureau.
-  words: [注册公司, 公司注册, 有限公司, 公司变更, 公司注销, 注销公司, 注销营业执照, 个体户注销, 注销个体户, 变更营业执照, 营业执照丢了, 补营业执照, 关店, 店不开了, 食品经营许可证, 食品许可证,
+  words: [开公司, 办公司, 成立公司,
+    注册公司, 公司注册, 有限公司, 公司变更, 公司注销, 注销公司, 注销营业执照, 个体户注销, 注销个体户, 变更营业执照, 营业执照丢了, 补营业执照, 关店, 店不开了, 食品经营许可证, 食品许可证,
     卫生许可证, 小餐饮, company, close my business, closing a business, food licence]
 consumers:
   name: {zh-Hans: 消费纠纷、假货和退款, zh-Hant: 消費糾紛、假貨和退款, en: "Problems with a purchase, fakes and refunds"}

@@ -26,7 +26,8 @@ MAX_CASES: Final = 100
 def named(case: str = "cases") -> str:
     """Return the SQL expression for the name that a case has in lists. `case` is the alias of the table. The statement
     needs the parameter `named_by` (`Catalogue.named_by`)."""
-    return f"left({case}.form ->> (CAST(:named_by AS jsonb) ->> {case}.item), {MAX_NAME_LENGTH})"
+    answer = f"coalesce(CAST(:named_by AS jsonb) ->> {case}.item, CAST(:named_by AS jsonb) ->> '*')"
+    return f"left({case}.form ->> {answer}, {MAX_NAME_LENGTH})"
 
 
 _LIST: Final = text(

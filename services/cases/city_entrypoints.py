@@ -67,5 +67,4 @@ class CityEntrypoints(CasesBase):
         referrals, and may take long to build. Then announce the city to the other services."""
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
-        # the catalogue may still be older, if another greenlet is loading it
         ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))

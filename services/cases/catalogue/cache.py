@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import threading
-import time
 from collections import OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -14,7 +13,9 @@ from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from contracts.errors import NotFound
 from services.cases.catalogue import publishing, store, yaml_loader
+from services.cases.catalogue.interning import InternPool
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.time_slices import sliced
 
 POLL_SECONDS = 15.0
 """Seconds between two checks for a newer catalogue.
@@ -22,7 +23,9 @@ POLL_SECONDS = 15.0
 A notification normally reports a newer catalogue at once. If it was lost, the catalogue becomes this old at most.
 """
 
-_BATCH_SIZE = 20
+_BATCH_SIZE = 50
+"""The number of items that one statement loads. Parsing them stalls other calls, and takes memory until they are
+interned."""
 _MAX_VERSIONS = 2**31
 """The limit for version numbers. The database cannot store higher ones, but clients may send any number."""
 _MAX_CACHED_VERSIONS = 1_000
@@ -32,13 +35,14 @@ _MAX_CACHED_VERSIONS = 1_000
 class LiveCatalogue:
     """The published catalogue in the memory of one process, shared by all calls.
 
-    The first access updates the shipped items and loads the catalogue. After that, a timer loads newer versions, so
-    that no call waits for them: building the index of a large imported list takes longer than many calls.
+    The first access updates the shipped items and loads the catalogue. After that, a timer builds the search index and
+    loads newer versions, so that no filing waits for them.
     """
 
     def __init__(self) -> None:
         self._catalogue: Catalogue | None = None
         self._loading = threading.Lock()
+        self._pool = InternPool()
 
     def current(self, database: Database, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
         """Return the current snapshot of the catalogue. Its search also finds `referrals`, the services of other
@@ -49,7 +53,7 @@ class LiveCatalogue:
         if self._catalogue is None:
             with self._loading:
                 if self._catalogue is None:
-                    self._catalogue = _prepared(published(database, referrals))
+                    self._catalogue = published(database, referrals, self._pool)
         return self._catalogue
 
     def refresh(
@@ -57,50 +61,45 @@ class LiveCatalogue:
     ) -> None:
         """Load the catalogue again if its revision or the referrals have changed. Until that is done, other calls read
         the old snapshot. `revision` saves a statement if the caller has just read it."""
-        if self._catalogue is None:
-            self.current(database, referrals)
-        elif (revision, referrals) == (self._catalogue.revision, self._catalogue.referrals):
-            return
-        elif self._loading.acquire(blocking=False):
-            try:
+        known = self.current(database, referrals)
+        if (revision, referrals) != (known.revision, known.referrals):
+            with self._loading:
+                known = self.current(database, referrals)
                 with database.transaction() as session:
-                    is_old = store.get_revision(session) != self._catalogue.revision
-                    is_old = is_old or referrals != self._catalogue.referrals
-                    newer = load(session, self._catalogue, referrals) if is_old else None
-                if newer is not None:
-                    self._catalogue = _prepared(newer)
-            finally:
-                self._loading.release()
+                    if (store.get_revision(session), referrals) != (known.revision, known.referrals):
+                        known = load(session, known, referrals, self._pool)
+                known.prepare()
+                self._catalogue = known
+        known.prepare()
 
 
-def published(database: Database, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
+def published(
+    database: Database, referrals: Sequence[ServiceReferral] = (), pool: InternPool | None = None
+) -> Catalogue:
     """Publish the shipped items that are newer than the published ones, and load the catalogue without its search
     index. Only the demo gets items that it does not have yet."""
     with database.transaction() as session:
         publishing.seed(session, yaml_loader.read_shipped(), clock.now(), adds_items=is_demo())
     with database.transaction() as session:
-        return load(session, referrals=referrals)
+        return load(session, referrals=referrals, pool=pool)
 
 
-def _prepared(catalogue: Catalogue) -> Catalogue:
-    """Build everything that the search needs. Pause now and then, so that other calls of this process can run."""
-    for number, item in enumerate(catalogue.all(), 1):
-        _ = item.entry
-        if number % _BATCH_SIZE == 0:
-            # Nameko runs one greenlet at a time; this call lets the others run
-            time.sleep(0)
-    _ = catalogue.index
-    return catalogue
-
-
-def load(session: Session, before: Catalogue | None = None, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
-    """Load the published items. Versions that `before` has already are not loaded again."""
+def load(
+    session: Session,
+    before: Catalogue | None = None,
+    referrals: Sequence[ServiceReferral] = (),
+    pool: InternPool | None = None,
+) -> Catalogue:
+    """Load the published items. Versions that `before` has already are not loaded again. With a `pool`, items share
+    their equal parts."""
     # read the revision first: if the catalogue changes during this function, it is loaded once more, not missed
     revision = store.get_revision(session)
     published = store.list_published(session)
     cached = {(item.code, item.version): item for item in before.all()} if before else {}
     missing = [each for each in published if each not in cached]
-    items = [ServiceItem(content) for content in store.load_versions(session, missing)]
+    batches = (missing[begin : begin + _BATCH_SIZE] for begin in range(0, len(missing), _BATCH_SIZE))
+    contents = sliced(content for batch in batches for content in store.load_versions(session, batch))
+    items = [ServiceItem(pool.intern(content) if pool else content) for content in contents]
     shown = [*(cached[each] for each in published if each in cached), *items]
     return Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)))
 

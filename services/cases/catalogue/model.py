@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import threading
+from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -18,12 +20,15 @@ from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from services.cases import validation
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
+from services.cases.catalogue.everyday_services import need_of, rarity_of
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rules_without_wording import rules_of
-from services.cases.catalogue.search.entries import Entry, entry_of, entry_of_referral
+from services.cases.catalogue.search.entries import LEVELS, entry_of, entry_of_referral
 from services.cases.catalogue.search.index import Index
+from services.cases.catalogue.search.ranking import Ranking
 from services.cases.catalogue.themes import themes_of
+from services.cases.catalogue.time_slices import sliced
 from services.cases.workflow.procedure import Procedure
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
@@ -42,6 +47,7 @@ _LISTED = (
     "level",
     "audience",
     "online",
+    "generated",
     "promised_days",
     "day_unit",
     "fee",
@@ -98,9 +104,10 @@ class ServiceItem:
     def departments(self) -> frozenset[str]:
         """The departments that may handle a case: the competent one, those of its steps, and those it may be passed
         to."""
-        steps = self.procedure.steps.values()
-        handling = {step.department for step in steps if step.department}
-        return frozenset({self.department, *handling, *(taker for step in steps for taker in step.delegates)})
+        # this is asked of all items at once, and a `procedure` for each would take much memory
+        steps = self.description.get("steps", ())
+        handling = {step["department"] for step in steps if step.get("department")}
+        return frozenset({self.department, *handling, *(code for step in steps for code in step.get("delegates", ()))})
 
     @property
     def region(self) -> str:
@@ -217,11 +224,6 @@ class ServiceItem:
         """The fields that a list of items shows."""
         return {field: self.description[field] for field in _LISTED if field in self.description}
 
-    @cached_property
-    def entry(self) -> Entry:
-        """The texts of the item that the search uses."""
-        return entry_of(self.description)
-
 
 def _required_in(schema: object) -> Iterator[str]:
     if isinstance(schema, dict):
@@ -233,22 +235,37 @@ def _required_in(schema: object) -> Iterator[str]:
 
 
 def _services_of(items: Iterable[ServiceItem]) -> Iterator[list[ServiceItem]]:
-    """Group items by their `service`, or else by their names. Equal names in one region are different services, so
-    there the department must tell which items belong together."""
+    """Group items by their `service`, or else by their names. A service has one item in a region. If a group has more,
+    names and departments must tell which belong together."""
 
-    def key(item: ServiceItem) -> Hashable:
-        main_item = item.description.get("main_item", item.name)
-        return item.description.get("service") or (item.name["zh-Hans"], main_item["zh-Hans"])
+    def names(item: ServiceItem) -> Hashable:
+        return item.name["zh-Hans"], item.description.get("main_item", item.name)["zh-Hans"]
 
     def has_one_per_region(group: list[ServiceItem]) -> bool:
         return len({item.region for item in group}) == len(group)
 
-    for group in _grouped(sorted(items, key=lambda item: item.region), key):
-        if "service" in group[0].description or has_one_per_region(group):
+    by_region = sliced(sorted(items, key=lambda item: item.region))
+    for group in sliced(_grouped(by_region, lambda item: item.description.get("service") or names(item))):
+        if has_one_per_region(group):
             yield group
             continue
-        for part in _grouped(group, lambda item: item.department):
+        for part in _grouped(group, lambda item: (item.department, names(item))):
             yield from [part] if has_one_per_region(part) else ([item] for item in part)
+
+
+def _precedence(item: ServiceItem) -> tuple[bool, bool]:
+    return not item.is_online, item.is_generated
+
+
+def _everyday_first(guides: Iterable[ServiceItem]) -> list[ServiceItem]:
+    """Order guides so that each everyday need has one before any has a second. Those for no such need come last."""
+    rarity = {item: rarity_of(item.description) for item in sliced(guides)}
+    seen, rank = Counter[Hashable](), {}
+    for item in sliced(sorted(rarity, key=rarity.__getitem__)):
+        need = need_of(item.description)
+        seen[need, item.is_online] += 1
+        rank[item] = need is None, seen[need, item.is_online]
+    return sorted(rank, key=rank.__getitem__)
 
 
 def _grouped(items: Iterable[ServiceItem], key: Callable[[ServiceItem], Hashable]) -> Iterable[list[ServiceItem]]:
@@ -333,6 +350,9 @@ class Catalogue:
         self.systems = systems
         self.declared_names: Mapping[str, dict[str, str]] = {}
         self.revision = revision
+        self._index: Ranking | None = None
+        self._indexing = threading.Lock()
+        self._at_channel: dict[str, list[ServiceItem]] = {}
 
     def __contains__(self, code: object) -> bool:
         return code in self._items or code in self._official
@@ -377,9 +397,13 @@ class Catalogue:
 
     @cached_property
     def named_by(self) -> str:
-        """The answer that says whom a case is about, for each item. This is JSON for the statements of
-        `services.cases.beneficiary_name`."""
-        return json.dumps({code: item.named_by for code, item in self._items.items() if item.named_by})
+        """The answer that says whom a case is about, as JSON for the statements of `services.cases.beneficiary_name`.
+        Each list sends it, so it has the most common answer under `*`, and only the items that differ."""
+        answers = {
+            code: item.named_by or "" for code, item in sliced(self._items.items()) if "form" in item.description
+        }
+        usual = next((answer for answer, _ in Counter(answers.values()).most_common(1)), "")
+        return json.dumps({"*": usual} | {code: answer for code, answer in answers.items() if answer != usual})
 
     def issuer_of(self, document_kind: str) -> ServiceItem | None:
         """Return the item that issues this kind of document as an electronic result, if there is one."""
@@ -424,7 +448,7 @@ class Catalogue:
 
     @cached_property
     def _bundles(self) -> dict[str, ServiceItem]:
-        joint = (item for item in reversed(self._items.values()) if item.is_online)
+        joint = (item for item in reversed(self._items.values()) if item.is_joint and item.is_online)
         return {part.item: item for item in joint for part in item.parts}
 
     @cached_property
@@ -436,31 +460,67 @@ class Catalogue:
         return list(self._items.values())
 
     def of_theme(self, theme: str) -> list[ServiceItem]:
-        """Return the items of a life event or theme, in the order of the list."""
+        """Return those of `services` that belong to a life event or theme."""
         return self._themes.get(theme, [])
 
     @cached_property
     def _themes(self) -> dict[str, list[ServiceItem]]:
         found = dict[str, list[ServiceItem]]()
-        for item in self._listed:
+        for item in sliced(self.services):
             for theme in item.themes:
                 found.setdefault(theme, []).append(item)
         return found
 
     @cached_property
+    def services(self) -> list[ServiceItem]:
+        """One item of each service that people find, an open one if there is any. Open services come first. Those with
+        their own form are ordered by code, and are followed by guides."""
+        chosen = {self._preferred[item.code][0] for item in self._public}
+        items = [item for item in self._public if item in chosen]
+        guides = _everyday_first(item for item in items if item.is_generated)
+        return sorted([*(item for item in items if not item.is_generated), *guides], key=_precedence)
+
+    @cached_property
+    def _preferred(self) -> dict[str, list[ServiceItem]]:
+        """The siblings of each item that people find, the open ones first, and then the nearer offices."""
+
+        def key(item: ServiceItem) -> tuple[tuple[bool, bool], int]:
+            return _precedence(item), LEVELS.index(item.description["level"])
+
+        groups = (sorted(group, key=key) for code, group in self._siblings.items() if code == group[0].code)
+        return {item.code: group for group in sliced(groups) for item in group}
+
+    def services_at(self, channel: str) -> list[ServiceItem]:
+        """Return one item of each service that can be filed at a channel, in the order of `services`."""
+        if channel not in self._at_channel:
+            groups = (self._preferred[item.code] for item in sliced(self.services) if item.is_online)
+            found = (next((item for item in group if item.is_filed_at(channel)), None) for group in groups)
+            self._at_channel[channel] = list(filter(None, found))
+        return self._at_channel[channel]
+
+    @cached_property
     def _listed(self) -> list[ServiceItem]:
-        """The items that people find: first those that can be filed online, then by code."""
-        return sorted(self._public, key=lambda item: (not item.is_online, item.code))
+        """All items that people find, in the order of `services`, but every open one before the closed ones."""
+        return sorted((item for each in self.services for item in self._preferred[each.code]), key=_precedence)
 
     @cached_property
     def offered(self) -> list[ServiceItem]:
         """The items that the home page offers to some people, because of their age or their earlier cases."""
         return [item for item in self._items.values() if item.is_online and "offered" in item.description]
 
-    @cached_property
-    def index(self) -> Index:
-        """The search index. It is built when the catalogue is loaded, because that takes longer than any search."""
-        return Index([*(item.entry for item in self._public), *map(entry_of_referral, self.referrals)])
+    @property
+    def index(self) -> Ranking:
+        """The search index, with one entry for each of `services`. While it is built, only searches wait."""
+        with self._indexing:
+            if self._index is None:
+                groups = ([each.description for each in self._preferred[item.code]] for item in sliced(self.services))
+                entries = [entry_of(first, others) for first, *others in groups]
+                self._index = Ranking(entries, [entry_of_referral(each) for each in self.referrals])
+            return self._index
+
+    def prepare(self) -> None:
+        """Compute what the first calls would otherwise wait for."""
+        _ = self.named_by, self._listed, self._themes, self.index
 
     def search_withdrawn(self, q: str) -> list[ServiceItem]:
         """Return the withdrawn items that match, for people who look for cases by the name of their item."""
@@ -470,20 +530,26 @@ class Catalogue:
     @cached_property
     def _withdrawn(self) -> tuple[list[ServiceItem], Index | None]:
         items = [item for item in self._items.values() if item.is_withdrawn]
-        return items, Index([item.entry for item in items]) if items else None
+        return items, Index(
+            {at: entry_of(item.description) for at, item in sliced(enumerate(items))}
+        ) if items else None
 
     def search(self, q: str | None) -> Search:
         if not (q and q.strip()):
             return Search(list(self._listed))
-        items, found = self._public, self.index.search(q)
+        # the index has the code of one sibling only
+        if (code := q.strip()) in self and not code.isalpha() and len(self.siblings(item := self.get(code))) > 1:
+            return Search([item], answering={item.code})
+        items, found = self.services, self.index.search(q)
         referrals = [
             self.referrals[position - len(items)]
             for position in takewhile(lambda at: at >= len(items), found.positions)
         ]
+        groups = {at: self._preferred[items[at].code] for at in found.positions if at < len(items)}
         return Search(
-            [items[position] for position in found.positions if position < len(items)],
+            [item for group in groups.values() for item in group],
             found.meant,
             referrals,
-            {items[position].code for position in found.answering if position < len(items)},
+            {item.code for at in found.answering for item in groups.get(at, ())},
             bool(referrals) and found.positions[0] in found.answering,
         )

@@ -49,7 +49,7 @@ def departments_of(catalogue: Catalogue, others: Iterable[str] = ()) -> dict[str
     """Return the departments that items use and the `others`, with the name that an item has for them."""
     found: dict[str, Text | None] = {}
     for item in catalogue.all():
-        # reading the procedure of each of 100,000 imported items would take seconds
+        # a set for each of 100,000 signposts would take time and memory
         handling = sorted(item.departments) if "steps" in item.description else ()
         for code in (item.department, item.authority, *handling):
             found.setdefault(code)

@@ -6,8 +6,9 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from difflib import get_close_matches
 from typing import Any, Final
+
+from rapidfuzz import fuzz, process
 
 from chassis.domain.case_responses import CaseList, CaseRow
 from chassis.util.pagination import decode, page, require_limit
@@ -85,10 +86,11 @@ def list_cases(
 
 def _require_known_items(tx: Transaction, list_filters: Filters) -> None:
     """Raise `InvalidInput` for an unknown item, so that a misspelt code does not look like an item without cases."""
-    codes = [item.code for item in tx.catalogue.all()]
     unknown = [code for code in list_filters.item if code not in tx.catalogue]
     if unknown:
-        near = get_close_matches(unknown[0], codes, n=5, cutoff=0.5)
+        codes = [item.code for item in tx.catalogue.all()]
+        # difflib would take seconds for thousands of official codes
+        near = [code for code, *_ in process.extract(unknown[0], codes, scorer=fuzz.ratio, limit=5, score_cutoff=50)]
         raise InvalidInput([field_error("/item", "known", near or codes[:_MAX_SUGGESTIONS])])
 
 

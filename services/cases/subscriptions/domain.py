@@ -188,7 +188,7 @@ def owner_of(actor: Actor, offers: Iterable[Offer]) -> Owner:
     API clients subscribe for their department or organisation, officers for their department. Officers at a region's
     hall may not subscribe, because a subscription has the cases of all regions.
     """
-    names = {name for offer in offers for name in offer.departments}
+    names = (name for offer in offers for name in offer.departments)
     owner = _owner_of_client(actor) if is_api_client(actor) else _owner_of_officer(actor)
     # an organisation with a department's name would get the department's queues
     if owner is None or not is_owner(owner.name) or (not owner.is_department and owner.name in names):

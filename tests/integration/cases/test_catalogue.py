@@ -558,7 +558,7 @@ def test_a_withdrawn_item_is_not_found_or_filed_and_its_cases_go_on(cases_databa
 
     after = loaded(cases_database)
     assert code not in [each.code for each in (*after.search(None).items, *after.search("养犬登记").items)]
-    assert code not in str(home_page.guide(after, [code]))
+    assert code not in str(home_page.guide(after, {code: 1}))
     assert withdrawal.withdrawal_view(after, after.get(code))["withdrawn"]["successor"]["item"] == "sole-trader"
     assert after.issuer_of(code).code == code
     with pytest.raises(ItemNotOnline):

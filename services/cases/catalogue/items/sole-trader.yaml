@@ -1,5 +1,5 @@
 code: sole-trader
-version: 16
+version: 17
 online: true
 official_code: 511A0074300005-511602000000-000-115113016823646795-1-00
 name: {zh-Hans: 个体工商户设立登记, zh-Hant: 個體工商戶設立登記, en: Registration of a sole trader}
@@ -11,8 +11,8 @@ summary:
     business licence. Chinese citizens who are permanent residents of Hong Kong or Macao can apply, too, and so can
     residents of Taiwan.
 keywords:
-  zh-Hans: [开店, 营业执照, 个体户, 做生意, 摆摊, 开饭馆, 开公司]
-  zh-Hant: [開店, 營業執照, 個體戶, 做生意, 擺攤, 開飯館, 開公司]
+  zh-Hans: [开店, 营业执照, 个体户, 做生意, 摆摊, 开饭馆]
+  zh-Hant: [開店, 營業執照, 個體戶, 做生意, 擺攤, 開飯館]
   en: [open a shop, business licence, self-employed, start a business, restaurant]
 kind: licence
 themes: [business, companies]

@@ -1,15 +1,23 @@
-"""The searchable texts of an item. They are prepared once for each version."""
+"""The searchable texts of an item."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain.service_referrals import ServiceReferral
-from services.cases.catalogue.search.intents import EVERY_ACT, acts_in
-from services.cases.catalogue.search.item_synonyms import synonyms_of
-from services.cases.catalogue.search.tokenizer import fold, fold_code, initials, is_chinese, syllables
+from services.cases.catalogue.search.intents import EVERY_ACT, acts_in, variants_in
+from services.cases.catalogue.search.item_synonyms import everyday_names, synonyms_of
+from services.cases.catalogue.search.tokenizer import (
+    fold,
+    fold_code,
+    initials,
+    is_chinese,
+    syllables,
+    without_question_words,
+)
 
 NAME: Final = 1.0
 KEYWORD: Final = 0.9
@@ -22,11 +30,12 @@ DONE_HERE: Final = 1.2
 HELPS: Final = 1.1
 """Factors that raise the score of an entry if people can do more with it than go to an office.
 
-`ALL_AT_ONCE` is for items with one form for several services, `DONE_HERE` for other items with a form, and `HELPS` for
-referrals to other offices, which have a phone number.
+`ALL_AT_ONCE` is for items with one form for several services, `DONE_HERE` for other items with their own form, and
+`HELPS` for referrals to other offices, which have a phone number.
 """
 
-_LEVELS: Final = ("village", "township", "county", "municipal", "provincial", "national")
+_REMARK: Final = re.compile("[(（][^()（）]*[)）]")
+LEVELS: Final = ("village", "township", "county", "municipal", "provincial", "national")
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,19 +72,45 @@ class Entry:
     length: int
     acts: frozenset[str]
     """What people can do here besides getting something new, see `acts`."""
+    is_curated: bool = True
+    """Whether somebody wrote it for this platform, unlike the items of an official list."""
+    names: tuple[str, ...] = ()
+    """What people may call it, folded (`official_names`)."""
+    variants: frozenset[str] = frozenset()
+
+    @property
+    def precedence(self) -> tuple[bool, int, int]:
+        """The order of entries that match equally well."""
+        return not self.is_online, self.nearness, self.length
 
 
-def entry_of(description: Mapping[str, Any]) -> Entry:
-    texts = tuple(dict.fromkeys(_texts(description)))
+def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any]] = ()) -> Entry:
+    """Return the entry of an item. It is also found by the words that only its `siblings` have."""
+    differing = (
+        each for each in siblings if any(each.get(key) != description.get(key) for key in ("name", "keywords"))
+    )
+    worded = (description, *differing)
+    texts = tuple(dict.fromkeys(text for each in worded for text in _texts(each)))
+    is_curated = description["online"] and "generated" not in description
+    name = fold(_REMARK.sub("", description["name"]["zh-Hans"]))
+    keywords = (without_question_words(fold(word)) for word in description.get("keywords", {}).get("zh-Hans", ()))
+    # some lists have pieces of the name, or several words in one, as their everyday words
+    words = (word for word in keywords if word not in texts[0].folded and " " not in word)
     return Entry(
         code=description["code"],
         texts=texts,
         spoken=_all_spoken(texts),
         is_online=bool(description["online"]),
-        use=(ALL_AT_ONCE if "parts" in description else DONE_HERE) if description["online"] else 1.0,
-        nearness=_LEVELS.index(description["level"]),
+        use=(ALL_AT_ONCE if "parts" in description else DONE_HERE) if is_curated else 1.0,
+        nearness=LEVELS.index(description["level"]),
         length=len(description["name"]["zh-Hans"]),
-        acts=acts_in(" ".join([*(text.folded for text in texts), *_questions(description)])),
+        # a main item names the acts of all its variants
+        acts=acts_in(
+            " ".join([*(each.folded for each in texts if each.weight != MAIN_ITEM), *_questions(description)])
+        ),
+        is_curated=is_curated,
+        names=(name, *everyday_names(name), *(() if is_curated else words)),
+        variants=variants_in(texts[0].folded),
     )
 
 
@@ -86,7 +121,7 @@ def entry_of_referral(referral: ServiceReferral) -> Entry:
     texts = [*_folded(referral.name, NAME), *(Text(word, fold(word), KEYWORD) for word in referral.words)]
     texts += _folded(referral.office or {}, DEPARTMENT)
     name = referral.name["zh-Hans"]
-    return Entry(referral.code, tuple(texts), _all_spoken(texts), False, HELPS, len(_LEVELS), len(name), EVERY_ACT)
+    return Entry(referral.code, tuple(texts), _all_spoken(texts), False, HELPS, len(LEVELS), len(name), EVERY_ACT)
 
 
 def _questions(description: Mapping[str, Any]) -> Iterator[str]:
@@ -114,11 +149,11 @@ def _folded(text: Mapping[str, str], weight: float) -> Iterator[Text]:
     between the two scripts.
     """
     seen = set()
-    for language in ("zh-Hans", "zh-Hant", "en"):
-        folded = fold(text.get(language, ""))
+    for written in dict.fromkeys(text.get(language, "") for language in ("zh-Hans", "zh-Hant", "en")):
+        folded = fold(written)
         if folded and folded not in seen:
             seen.add(folded)
-            yield Text(text[language], folded, weight)
+            yield Text(written, folded, weight)
 
 
 def _all_spoken(texts: Iterable[Text]) -> tuple[Spoken, ...]:

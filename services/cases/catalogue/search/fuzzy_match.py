@@ -3,7 +3,8 @@ characters."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import re
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -15,6 +16,7 @@ from services.cases.catalogue.search.tokenizer import is_chinese
 
 SIMILAR: Final = 30.0
 _MAX_MATCHES: Final = 200
+_PINYIN_PIECE: Final = 5
 _MIN_WRITTEN_SCORE, _MIN_SPOKEN_SCORE = 66.0, 85.0
 _SHORT_WORD, _LONG_WORD = 4, 8
 
@@ -47,8 +49,8 @@ class Titles:
     joined: list[str]
 
     @classmethod
-    def of(cls, entries: Sequence[Entry]) -> Titles:
-        titles = [(position, spoken) for position, entry in enumerate(entries) for spoken in entry.spoken]
+    def of(cls, entries: Mapping[int, Entry]) -> Titles:
+        titles = [(position, spoken) for position, entry in entries.items() for spoken in entry.spoken]
         every = [spoken for _, spoken in titles]
         return cls(
             [position for position, _ in titles],
@@ -77,15 +79,20 @@ class Titles:
         )
 
     def _alike(self, letters: str, titles: list[str], min_score: float) -> tuple[dict[int, float], str]:
+        # aligning is slow, and a similar title has a piece of the query: a character, or a third of the pinyin
+        size = 1 if is_chinese(letters) else min(max(2, len(letters) // 3), _PINYIN_PIECE)
+        has_piece = re.compile("|".join(letters[at : at + size] for at in range(0, len(letters) - size + 1, size)))
+        # a title much shorter than the query matches only by chance
+        shortest = len(letters) - 1
+        candidates = {
+            at: title for at, title in enumerate(titles) if len(title) >= shortest and has_piece.search(title)
+        }
         found = process.extract(
-            letters, titles, scorer=fuzz.partial_ratio, score_cutoff=min_score, limit=_MAX_MATCHES, processor=None
+            letters, candidates, scorer=fuzz.partial_ratio, score_cutoff=min_score, limit=_MAX_MATCHES, processor=None
         )
         scores: dict[int, float] = {}
         best, meant = 0.0, ""
-        for title, likeness, number in found:
-            # a title much shorter than the query matches only by chance
-            if len(title) + 1 < len(letters):
-                continue
+        for _, likeness, number in found:
             position, text = self.positions[number], self.spoken[number].text
             score = SIMILAR * likeness / 100 * text.weight
             scores[position] = max(scores.get(position, 0.0), score)

@@ -11,17 +11,19 @@ import math
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import filterfalse
 from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified, to_traditional
 from services.cases.catalogue.search import fuzzy_match, query_coverage
 from services.cases.catalogue.search.entries import Entry, Text
-from services.cases.catalogue.search.intents import acts_in
+from services.cases.catalogue.search.intents import acts_in, variants_asked_for
 from services.cases.catalogue.search.pinyin import INSIDE, Alike, match_pinyin
 from services.cases.catalogue.search.query_synonyms import pieces, respelled
 from services.cases.catalogue.search.tokenizer import fold, fold_code, grams, is_chinese, without_question_words
+from services.cases.catalogue.time_slices import sliced
 
 EXACT, BEGINS, CONTAINS, SOME = 100.0, 80.0, 70.0, 50.0
 ENOUGH: Final = 0.6
@@ -38,6 +40,8 @@ It counts less, because people write more words than they search for.
 """
 NOT_DONE: Final = 0.5
 """The factor for an entry that is about the right thing, but does not offer the act that people want (`acts`)."""
+NOT_ASKED: Final = 0.8
+"""The factor for an imported variant that people did not ask for, such as ending what they want to get."""
 _CODE: Final = re.compile("(?=.*[0-9])[A-Za-z0-9]+(?:-[A-Za-z0-9]+)+")
 _VERB: Final = re.compile("^[办换补](?=..)")
 """A verb before the name of the thing that people want, such as 办.
@@ -62,6 +66,11 @@ class Found:
     positions: list[int]
     meant: dict[str, str] | None = None
     answering: Collection[int] = ()
+    is_literal: bool = False
+    """Whether the entries contain the query as it was written."""
+    coverage: float = 0.0
+    """The share of the query that the first entry covers."""
+    scores: Mapping[int, int] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,38 +84,44 @@ class _Read:
 
 
 class Index:
-    """The search index of all entries, in the order of their codes. It never changes after it was built."""
+    """The search index of some entries, by their positions. It never changes after it was built."""
 
-    def __init__(self, entries: Sequence[Entry]) -> None:
+    def __init__(self, entries: Mapping[int, Entry]) -> None:
         self._entries = entries
         self._postings: dict[str, dict[int, float]] = defaultdict(dict)
-        for position, entry in enumerate(entries):
-            for text in entry.texts:
-                for gram in {*grams(text.folded), *filter(is_chinese, text.folded), *_meanings_in(text.folded)}:
-                    postings = self._postings[gram]
-                    postings[position] = max(postings.get(position, 0.0), text.weight)
+        for position, entry in sliced(entries.items()):
+            # the highest weight of a term comes last, and stays
+            for weight, folded in sorted((text.weight, text.folded) for text in entry.texts):
+                for gram in (*grams(folded), *filterfalse(str.isascii, folded), *_meanings_in(folded)):
+                    self._postings[gram][position] = weight
         self._words = sorted(gram for gram in self._postings if gram.isascii())
         self._titles = fuzzy_match.Titles.of(entries)
         self._rarest = math.log(len(entries) + 2)
 
-    def search(self, query: str) -> Found:
+    def search(self, query: str, *, only_literal: bool = False) -> Found:
+        """Find the entries that match. `only_literal` saves the time for pinyin, corrections and guesses."""
+        if not self._entries:
+            return Found([])
         folded = fold_code(query) if _CODE.fullmatch(query.strip()) else fold(query)
         core = without_question_words(folded)
         if not core:
             return Found([])
-        read = self._read(query, folded, core)
+        literal = self._written(folded, core)
+        if not literal and (without_verb := _VERB.sub("", core)) != core:
+            literal = self._written(without_verb, without_verb)
+        read = _Read(literal, folded) if literal or only_literal else self._guess(query, folded, core)
         acts = acts_in(folded)
-        about = query_coverage.answering(read.text, self._of, read.scores)
+        shares = query_coverage.shares(read.text, self._of, read.scores)
+        about = (position for position, share in shares.items() if share >= query_coverage.ENOUGH)
         answering = {position for position in about if acts <= self._entries[position].acts}
-        return Found(self._ranked(read.scores, acts), read.meant, answering)
+        scores = dict(self._weighted(read.scores, acts, variants_asked_for(folded)[0]))
+        ranked = sorted(scores, key=lambda at: (-scores[at], self._entries[at].precedence, at))
+        return Found(ranked, read.meant, answering, bool(literal), shares[ranked[0]] if ranked else 0.0, scores)
 
-    def _read(self, query: str, folded: str, core: str) -> _Read:
-        without_verb = _VERB.sub("", core)
-        if scores := self._written(folded, core) or self._written(without_verb, without_verb):
-            return _Read(scores, folded)
+    def _guess(self, query: str, folded: str, core: str) -> _Read:
         if scores := self._titles.within(core):
             return _Read(_sum(scores, self._partly(core)), folded)
-        alike = match_pinyin(self._entries, core)
+        alike = match_pinyin(self._titles, core)
         if alike.scores:
             return _Read(alike.scores, _typo_of(core, alike), _in_languages(query, alike.meant))
         right = "" if is_chinese(core) else fuzzy_match.corrected(core, self._words, lambda word: bool(self._of(word)))
@@ -118,7 +133,8 @@ class Index:
         scores, meant = self._titles.alike(core)
         if scores and is_chinese(core):
             # 会计证 looks like 签证, but people who type it mean something else
-            about = {*query_coverage.answering(folded, self._of, scores), *self._nearly_called(core, scores)}
+            shares = query_coverage.shares(folded, self._of, scores)
+            about = {*(at for at in scores if shares[at] >= query_coverage.ENOUGH), *self._nearly_called(core, scores)}
             meant = meant if max(scores, key=scores.__getitem__) in about else ""
             scores = {position: score for position, score in scores.items() if position in about}
         if scores:
@@ -134,22 +150,24 @@ class Index:
             ):
                 yield position
 
-    def _ranked(self, scores: dict[int, float], acts: frozenset[str]) -> list[int]:
-        def rank(position: int) -> tuple[float, bool, int, int, int]:
+    def _weighted(
+        self, scores: dict[int, float], acts: frozenset[str], variants: frozenset[str]
+    ) -> Iterator[tuple[int, int]]:
+        for position, score in scores.items():
             entry = self._entries[position]
-            score = scores[position] * entry.use * (1.0 if acts <= entry.acts else NOT_DONE)
-            return -round(score), not entry.is_online, entry.nearness, entry.length, position
-
-        return sorted(scores, key=rank)
+            factor = entry.use * (1.0 if acts <= entry.acts else NOT_DONE)
+            if not entry.is_curated and entry.variants and entry.variants.isdisjoint(variants):
+                factor *= NOT_ASKED
+            yield position, round(score * factor)
 
     def _written(self, folded: str, core: str) -> dict[int, float]:
         scores = {}
         for position, share in self._shares(core, ENOUGH).items():
             # if two items contain the same share, the one with the shorter name is the closer match
             scores[position] = SOME * share * (0.8 + 0.2 * min(1.0, len(core) / self._entries[position].length))
-            scores[position] = max(
-                [scores[position], *(_fit(text, folded, core) for text in self._entries[position].texts)]
-            )
+            for text in self._entries[position].texts:
+                if core in text.folded or folded in text.folded:
+                    scores[position] = max(scores[position], _fit(text, folded, core))
         return scores
 
     def _partly(self, core: str) -> dict[int, float]:

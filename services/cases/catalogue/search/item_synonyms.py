@@ -27,6 +27,20 @@ _SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
     "犬类准养": ("养狗", "狗证"),
     "个体工商户": ("小店", "小吃店", "餐馆", "小卖部"),
     "居住证": ("搬来", "搬家"),
+    "个体工商户设立": ("营业执照",),
+    "公司设立": ("办公司", "公司注册"),
+    "失业保险金": ("失业金",),
+    "劳动人事争议": ("劳动",),
+    "无犯罪记录": ("无犯罪",),
+    "老年人优待证": ("老年卡", "老年证", "敬老卡"),
+    "驾驶证初次": ("考驾照",),
+    "收养": ("领养",),
+    "慢特病": ("慢性病", "慢病"),
+    "产前检查": ("产检",),
+    "生育医疗费": ("生孩子报销", "生育报销"),
+    "居民参保": ("居民医保",),
+    "职工参保": ("职工医保",),
+    "个人所得税": ("个税",),
     "出生登记": ("生娃",),
 }
 """Terms in official names (simplified characters) and the everyday words for them."""
@@ -36,3 +50,10 @@ def synonyms_of(name: str) -> Iterator[str]:
     for official, words in _SYNONYMS.items():
         if official in name:
             yield from words
+
+
+def everyday_names(name: str) -> Iterator[str]:
+    """Yield the name with an everyday word in place of its official term."""
+    for official, words in _SYNONYMS.items():
+        if official in name:
+            yield from (name.replace(official, word) for word in words)

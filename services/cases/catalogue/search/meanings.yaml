@@ -29,7 +29,7 @@ from-elsewhere: [外地, 外地人, 外地人口, 外来人口, 外来务工, �
 moving: [搬来, 搬家, 搬到, 刚来, 刚搬, moved, moving, move here]
 shop: [开店, 开个店, 开小店, 开间店, 开铺, 店, 小店, 店铺, 铺头, 铺子, 商店, 门面, 门店, 网店, 淘宝店, 餐馆, 饭馆, 饭店, 餐厅, 小吃店, 奶茶店, 理发店,
   小卖部, 超市, shop, store, restaurant, cafe, stall, hairdresser]
-business: [做生意, 生意, 创业, 当老板, 摆摊, 摆地摊, 地摊, 摊位, 经营, 个体, 个体户, 个体工商户, business, trade, trader, self employed,
+business: [做生意, 生意, 创业, 当老板, 摆摊, 摆地摊, 地摊, 摊位, 个体, 个体户, 个体工商户, business, trade, trader, self employed,
   self employment, start up]
 business-licence: [执照, 营业执照, 工商登记, business licence, business license]
 complaint: [投诉, 举报, 告状, 申诉, 差评, 反映, 维权, 态度差, 态度太差, 态度很差, 态度真差, 态度不好, 态度恶劣, 服务差, complain, complaint,
@@ -40,7 +40,8 @@ proof-of-identity: [身份证明, 身份证明书, proof of identity]
 passport: [护照, 出国, passport, passports]
 school: [上学, 入学, 读书, 就读, 念书, 报名上学, 小学, 初中, 幼儿园, 学校, 转学, 学位, school, kindergarten, enrol, enroll]
 driving-licence: [驾照, 驾驶证, 驾驶执照, driving licence, driving license, driver license, drivers license]
-marriage: [结婚, 离婚, 婚姻, 复婚, marry, married, marriage, divorce, wedding]
+marriage: [结婚, 婚姻, 复婚, marry, married, marriage, wedding]
+divorce: [离婚, divorce]
 housing-fund: [公积金, 住房公积金, housing fund, provident fund]
 unemployment: [失业, 失业金, 没工作, 没了工作, 下岗, 被裁, 被辞退, 丢了工作, unemployed, unemployment, job, laid off]
 pension: [养老金, 退休金, 退休, 养老保险, 退休工资, pension, retire, retirement]

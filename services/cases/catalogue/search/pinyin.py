@@ -3,11 +3,11 @@ error."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.search.entries import Entry, Spoken
+from services.cases.catalogue.search.entries import Spoken
+from services.cases.catalogue.search.fuzzy_match import Titles
 from services.cases.catalogue.search.tokenizer import is_chinese, syllables
 
 SPOKEN: Final = 40.0
@@ -26,7 +26,7 @@ class Alike:
     meant: str = ""
 
 
-def match_pinyin(entries: Sequence[Entry], core: str) -> Alike:
+def match_pinyin(titles: Titles, core: str) -> Alike:
     letters = core.replace(" ", "")
     is_whole = is_chinese(letters)
     if len(letters) < 2 or letters.isdecimal():
@@ -34,8 +34,8 @@ def match_pinyin(entries: Sequence[Entry], core: str) -> Alike:
     sought = "".join(syllables(letters)) if is_whole else letters
     scores: dict[int, float] = {}
     best, meant = 0.0, ""
-    for position, entry in enumerate(entries):
-        for spoken in entry.spoken:
+    for position, spoken in zip(titles.positions, titles.spoken, strict=True):
+        if sought in spoken.joined or sought in spoken.initials:
             score, at = _sounds(spoken, sought, is_whole)
             if score > scores.get(position, 0.0):
                 scores[position] = score

@@ -54,20 +54,26 @@ class _Part:
     missing: int
 
 
-def answering(folded: str, holders: Holders, positions: Collection[int]) -> set[int]:
-    """Return the `positions` of the entries that match a large enough share of the query (`ENOUGH`). If the query has
-    no words with content, all entries match."""
-    parts = [(part, [holders(term) for term in part.terms]) for part in _parts_of(folded)]
+def shares(folded: str, holders: Holders, positions: Collection[int]) -> dict[int, float]:
+    """Return the share of the query that each of these entries covers. If the query has no words with content, all
+    cover it."""
+    parts = list(_parts_of(folded)) if positions else []
+    if not parts:
+        return dict.fromkeys(positions, 1.0)
+    held = dict.fromkeys(positions, 0.0)
+    total = dict.fromkeys(positions, sum(part.missing for part in parts))
+    for part in parts:
+        having = [holders(term) for term in part.terms]
+        titled = {at for postings in having for at in postings.keys() & held.keys() if postings[at] >= KEYWORD}
+        for at in {at for postings in having for at in postings.keys() & held.keys()}:
+            held[at] += part.held * (1.0 if at in titled else _MENTIONED)
+            total[at] += part.held - part.missing
+    return {at: held[at] / total[at] for at in positions}
 
-    def share(position: int) -> float:
-        held = total = 0.0
-        for part, having in parts:
-            weight = max(postings.get(position, 0.0) for postings in having)
-            total += part.held if weight else part.missing
-            held += part.held * (1.0 if weight >= KEYWORD else _MENTIONED if weight else 0.0)
-        return held / total if total else 1.0
 
-    return {position for position in positions if share(position) >= ENOUGH}
+def content_of(text: str) -> str:
+    """Return the characters of a text that say which service somebody needs."""
+    return _NO_CONTENT.sub("", text).replace(" ", "")
 
 
 def _parts_of(folded: str) -> Iterator[_Part]:

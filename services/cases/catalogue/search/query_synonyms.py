@@ -35,18 +35,11 @@ class Piece:
 def pieces(folded: str) -> list[Piece]:
     """Split a text at its everyday words. If two such words begin at the same position, the longer one counts."""
     text, known = _OLD_AGE.sub("老人", folded), _known()
-    units = [unit.span() for unit in _UNIT.finditer(text)]
     found: list[Piece] = []
-    position = rest = 0
-    while position < len(units):
-        begin, after = units[position][0], position + 1
-        for last in range(min(position + _MAX_UNITS, len(units)), position, -1):
-            word = text[begin : units[last - 1][1]]
-            if word in known:
-                found += [*_rest(text[rest:begin]), Piece(word, known[word])]
-                after, rest = last, begin + len(word)
-                break
-        position = after
+    rest = 0
+    for word in _any_known().finditer(text):
+        found += [*_rest(text[rest : word.start()]), Piece(word[0], known[word[0]])]
+        rest = word.end()
     return [*found, *_rest(text[rest:])]
 
 
@@ -93,6 +86,14 @@ def _words_that_sound(letters: str) -> str:
 def _known() -> dict[str, str]:
     meanings: dict[str, list[str]] = yaml_files.read_shipped(Path(__file__).parent / "meanings.yaml")
     return {without_stop_words(word): meaning for meaning, words in meanings.items() for word in words}
+
+
+@cache
+def _any_known() -> re.Pattern[str]:
+    """Match the longest everyday word. A Latin one must be a whole word."""
+    words = sorted(filter(None, _known()), key=len, reverse=True)
+    chinese, latin = ("|".join(word for word in words if word.isascii() == is_latin) for is_latin in (False, True))
+    return re.compile(f"{chinese}|(?=[0-9a-z])(?<![0-9a-z])(?:{latin})(?![0-9a-z])")
 
 
 @cache

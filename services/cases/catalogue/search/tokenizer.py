@@ -15,6 +15,7 @@ MAX_TEXT_LENGTH = 200
 
 _PIECE = re.compile("[\u3400-\u9fff\U00020000-\U0003ffff]+|[0-9a-z]+")
 _CHINESE = re.compile("[\u3400-\u9fff\U00020000-\U0003ffff]")
+_MAY_HAVE_ACCENTS = re.compile("[^ -~、。《》\u3400-\u9fff]")
 _QUESTION_WORDS = re.compile(
     "怎么办(?!理)|你好|您好|麻烦|帮我|告诉我|请问|(?:我?想)?(?:请教|问)一下|在这里|我是|现在"
     "|(?:什么|哪些|咩)(?:材料|资料|条件|手续|证件)|怎么样?|怎样|如何|点样|哪里|哪儿|在哪|边度|什么|需要|可以|我要|我想|想要"
@@ -70,7 +71,8 @@ def fold(text: str) -> str:
     plain = unicodedata.normalize("NFKC", text[:MAX_TEXT_LENGTH]).casefold()
     if not plain.isascii():
         plain = to_simplified(plain)
-    plain = "".join(char for char in unicodedata.normalize("NFKD", plain) if not unicodedata.combining(char))
+    if _MAY_HAVE_ACCENTS.search(plain):
+        plain = "".join(char for char in unicodedata.normalize("NFKD", plain) if not unicodedata.combining(char))
     return " ".join(_PIECE.findall(plain))
 
 

@@ -22,7 +22,7 @@ def codes(part):
 
 
 def test_joint_item_comes_first_and_then_the_most_popular():
-    shown = guide(shipped(), ["newborn-social-card", "no-longer-there", "elderly-card"])
+    shown = guide(shipped(), {"newborn-social-card": 3, "no-longer-there": 2, "elderly-card": 1})
     having_a_child = codes(shown["life_events"])["child"]
     assert having_a_child[:2] == ["birth", "newborn-social-card"]
     assert set(having_a_child) == {"birth", "birth-registration", "newborn-insurance", "newborn-social-card"}
@@ -38,7 +38,7 @@ def test_imported_item_is_listed_under_the_theme_of_its_department():
         for number in range(7)
     ]
     catalogue = Catalogue(items)
-    shown = guide(catalogue, [])
+    shown = guide(catalogue, {})
     assert shown["life_events"] == shown["popular"] == []
     assert [(each["code"], each["total"], len(each["items"])) for each in shown["themes"]] == [
         ("housing", 7, 5),
@@ -48,7 +48,7 @@ def test_imported_item_is_listed_under_the_theme_of_its_department():
 
 
 def test_kiosk_offers_only_its_items_with_the_most_popular_first():
-    shown = offered_at(shipped(), ["birth", "residence-permit"], "kiosk")
+    shown = offered_at(shipped(), {"birth": 2, "residence-permit": 1}, "kiosk")
     assert [item["code"] for item in shown["popular"]] == ["residence-permit", "elderly-card"]
     assert shown["total"] == 2
     assert {"code": "old-age", "total": 1} in shown["themes"]

@@ -147,7 +147,7 @@ def test_online_item_ranks_first_among_equals():
 
 def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
     regions = ("510000000000", "511602000000", "511602101000", "511602101000")
-    names = ("道路运输", "道路运输", "道路运输许可", "道路运输")
+    names = ("道路客运", "道路货运", "道路运输许可", "道路运输")
     listed = [
         row_of(name, number) | {"region": at} for number, (name, at) in enumerate(zip(names, regions, strict=True))
     ]

@@ -1,0 +1,80 @@
+"""Searches curated entries and imported ones apart, and merges the results.
+
+Curated entries (items with their own form, and referrals) have keywords that somebody chose. In one index with
+thousands of official names, these would change how rare each word is, and match any query by chance before its pinyin
+or a correction is tried. With an index of their own, no import changes their order.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+from typing import Final
+
+from services.cases.catalogue.search.entries import Entry
+from services.cases.catalogue.search.index import Found, Index
+from services.cases.catalogue.search.official_names import NAMED, OfficialNames
+from services.cases.catalogue.search.tokenizer import fold
+
+_CLOSE: Final = 0.4
+"""The closeness from which an imported entry comes before those that only contain the query."""
+_FEW: Final = 5
+"""An entry with exactly the name that was typed is among this many best ones."""
+_CLEARLY_MORE: Final = 0.3
+"""How much more of a query an imported entry must cover than a curated one, to come first without being named."""
+
+
+class Ranking:
+    """The search in all services. Positions count the `services` first, and then the `referrals`."""
+
+    def __init__(self, services: Sequence[Entry], referrals: Sequence[Entry]) -> None:
+        self._services = services
+        entries = [*services, *referrals]
+        self._curated = Index({at: entry for at, entry in enumerate(entries) if entry.is_curated})
+        self._imported = Index({at: entry for at, entry in enumerate(entries) if not entry.is_curated})
+        self._names = OfficialNames(services)
+
+    def search(self, query: str) -> Found:
+        """Return first a service with exactly this name, then a curated item that answers the query, then the services
+        that it names, and only then referrals and services that merely contain it."""
+        folded = fold(query)
+        close = self._names.closeness(folded)
+        near = [at for at in close if close[at] >= (NAMED if self._services[at].is_curated else _CLOSE)]
+        near.sort(key=lambda at: (-round(close[at], 2), self._services[at].precedence, at))
+        named = [at for at in near if close[at] >= NAMED]
+        first, second = self._search_both(query, named)
+
+        exact = [at for each in (first, second) for at in each.positions[:_FEW] if self._is_called(at, folded)]
+        own = [at for at in first.positions[:1] if at < len(self._services) and self._services[at].is_curated]
+        answers = [at for at in own if at in first.answering]
+        referrals = takewhile(lambda at: at >= len(self._services), first.positions)
+        rest = [*first.positions, *second.positions]
+        if first.is_literal and second.is_literal:
+            rest.sort(key={**first.scores, **second.scores}.__getitem__, reverse=True)
+        leading = (*exact, *answers, *named, *own, *referrals, *(() if first.meant else near), *first.positions[:1])
+        positions = list(dict.fromkeys((*leading, *rest)))
+        meant = first.meant if positions[:1] == first.positions[:1] else None
+        return Found(positions, meant, {*exact, *named, *first.answering, *second.answering})
+
+    def _search_both(self, query: str, named: Sequence[int]) -> tuple[Found, Found]:
+        """Return the results of both indexes, the better ones first. Guesses are left out if the other index has an
+        answer."""
+        curated = self._curated.search(query)
+        is_understood = bool(named or (curated.is_literal and curated.answering))
+        imported = self._imported.search(query, only_literal=is_understood)
+        is_spelt_right = bool(named) or (imported.is_literal and imported.coverage == 1)
+        if curated.meant and is_spelt_right and curated.positions[0] not in named:
+            return imported, Found([])
+        first, second = (imported, curated) if _is_better(imported, curated) else (curated, imported)
+        return first, second if second.answering or second.is_literal or not first.answering else Found([])
+
+    def _is_called(self, position: int, folded: str) -> bool:
+        return position < len(self._services) and self._services[position].texts[0].folded == folded
+
+
+def _is_better(imported: Found, curated: Found) -> bool:
+    if not (imported.positions and curated.positions):
+        return not curated.positions
+    if bool(curated.answering) != bool(imported.answering):
+        return bool(imported.answering)
+    return imported.coverage > curated.coverage + _CLEARLY_MORE

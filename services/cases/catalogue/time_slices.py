@@ -1,0 +1,22 @@
+"""Time slicing for loops over all items. Nameko runs one greenlet at a time, so a long loop would stall every call."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable, Iterator
+from typing import Final, TypeVar
+
+T = TypeVar("T")
+
+_SLICE_SECONDS: Final = 0.002
+"""A filing waits for a slice after each of its round trips, so slices are short."""
+
+
+def sliced(values: Iterable[T]) -> Iterator[T]:
+    """Yield the values, and let other greenlets run whenever the loop has used up a slice."""
+    begun = time.perf_counter()
+    for value in values:
+        yield value
+        if time.perf_counter() - begun > _SLICE_SECONDS:
+            time.sleep(0)
+            begun = time.perf_counter()
