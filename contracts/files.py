@@ -59,6 +59,10 @@ VIDEOS: Final = (MP4,)
 BULLETIN_TYPES: Final = (*PICTURES, *VIDEOS, PDF, DOCX, XLSX, PPTX, OFD)
 """The types of files that a department may publish with a bulletin."""
 
+RESULT_DOCUMENT: Final = "_result"
+"""The document code of a file that an office will issue with an approval. No item's document can have this code."""
+RESULT_TYPES: Final = (PDF, OFD, *PICTURES, DOCX, XLSX)
+
 PRINTABLE: Final = (
     *("doc", "docx", "dot", "docm", "wps", "wpt", "xls", "xlsx", "xlsm", "et", "ppt", "pptx", "pps", "ppsx", "dps"),
     *("odt", "ods", "odp", "rtf", "txt", "htm", "html", "mht", "mhtml", "pages", "numbers", "key", "ofd", "caj"),

@@ -732,6 +732,26 @@ class CaseNoteWriting(TypedDict):
     case the answer is 403"""
 
 
+class File(TypedDict):
+    id: str
+    document: str
+    name: str
+    length: int
+    received: int
+    status: str
+    """`uploading`, `received` (not checked yet, and nobody can read it), `clean` or `refused`"""
+    fault: str | None
+    media_type: str | None
+    """the type of the file as it is kept, like `length` and `sha256`"""
+    sha256: str | None
+    channel: str
+    is_submitted: bool
+    """false for a file of a draft, and for one of an answer that was not submitted yet (by the action `correct`
+    or `supply`). Only the applicant sees such a file, and can delete it"""
+    created_at: str
+    expires_at: str | None
+
+
 class StatedField(TypedDict):
     """Something that a result says: an answer of the applicant, or what the office has granted."""
 
@@ -780,6 +800,8 @@ class ResultDetails(TypedDict):
     register without a last day"""
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: str | None
+    file_sha256: NotRequired[str | None]
+    """the SHA-256 of the file that the office has issued with it, if any"""
     fields: list[StatedField]
     """everything that the document says, in its order"""
     granted: dict[str, Any]
@@ -830,26 +852,6 @@ class Revocation(TypedDict):
     confirmed_by: NotRequired[Official | None]
     """with `official`: a second official, with another `id`, who has confirmed this. It is needed to take back
     what an approval has given"""
-
-
-class File(TypedDict):
-    id: str
-    document: str
-    name: str
-    length: int
-    received: int
-    status: str
-    """`uploading`, `received` (not checked yet, and nobody can read it), `clean` or `refused`"""
-    fault: str | None
-    media_type: str | None
-    """the type of the file as it is kept, like `length` and `sha256`"""
-    sha256: str | None
-    channel: str
-    is_submitted: bool
-    """false for a file of a draft, and for one of an answer that was not submitted yet (by the action `correct`
-    or `supply`). Only the applicant sees such a file, and can delete it"""
-    created_at: str
-    expires_at: str | None
 
 
 class AskedDocument(TypedDict):
@@ -1333,6 +1335,37 @@ class Api(Caller):
         The response is 404 if there is no result, or if this city has no seal service. It is 409 for a result
         that was revoked or superseded, and while the seal is on its way: try again some minutes later."""
         return self.download(f"/cases/{_part(number)}/result/sealed", query={"purpose": purpose})
+
+    def upload_result_file(
+        self,
+        number: str,
+        name: str,
+        content: bytes,
+        *,
+        official_id: str | None = None,
+        official_name: str | None = None,
+    ) -> File:
+        """Upload the file that the approval of an open case will issue: PDF, OFD, a picture, DOCX or XLSX, up to 20
+        MB. It replaces the one before it. The applicant sees nothing of it until the approval.
+
+        This is for officers, unless a colleague has the case, and for a department's own system that has it. A
+        system names its official by `official_id` and `official_name`. The response is 409 after the decision."""
+        return self.upload(
+            f"/cases/{_part(number)}/result/file",
+            name,
+            content,
+            fields={"official_id": official_id, "official_name": official_name},
+        )
+
+    def remove_result_file(self, number: str) -> None:
+        """Remove the result file of an open case, if it has one. The response is 409 after the decision."""
+        return self.request("DELETE", f"/cases/{_part(number)}/result/file")
+
+    def download_result_file(self, number: str, *, purpose: str | None = None) -> bytes:
+        """Download the file that the office has issued with its approval. Its holder can see who downloaded it.
+
+        The response is 404 if no file was issued, and 409 for a result that was revoked or superseded."""
+        return self.download(f"/cases/{_part(number)}/result/file", query={"purpose": purpose})
 
     def get_result(self, number: str, *, purpose: str | None = None) -> ResultDetails:
         """Get what the certificate or decision of a case says, its verification code, and who has downloaded it."""

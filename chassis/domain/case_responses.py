@@ -249,6 +249,7 @@ class CaseFile(StaffFields):
     outstanding: NotRequired[list[str]]
     again: NotRequired[list[dict[str, Any]]]
     unseen: NotRequired[list[str]]
+    result_file: NotRequired[AttachmentView]
     granted_before: NotRequired[dict[str, Any]]
 
 

@@ -42,6 +42,7 @@ OTHERS: Final = frozenset(
             "download_result",
             "download_sealed_result",
         ),
+        *("upload_result_file", "remove_result_file", "download_result_file"),
         *("list_evidence", "list_requests", "get_request", "answer"),
     }
 )

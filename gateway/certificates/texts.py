@@ -40,7 +40,7 @@ def template_data(
         "lines": [_opening(printed, translate, department), *_translation(printed, translate)],
         "columns": [translate("result.column-field"), translate("result.column-answer")],
         "rows": in_words(printed["fields"], translate),
-        "parts": _parts(printed, translate) if is_decision else [],
+        "parts": (_parts(printed, translate) if is_decision else []) + _file_part(printed, translate),
         "issuer": translate("result.issued-by", department=department),
         "issued": date_line(printed, translate),
         "valid": None if is_decision else _validity(printed, translate),
@@ -115,6 +115,15 @@ def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]
     elif name := translate.pick(printed["result_name"]):
         parts.append({"title": translate("result.on-paper"), "lines": [translate("result.on-paper-hint", name=name)]})
     return parts
+
+
+def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+    digest = printed.get("file_sha256")
+    return (
+        [{"title": translate("result-file.title"), "lines": [translate("result-file.digest"), digest]}]
+        if digest
+        else []
+    )
 
 
 def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:

@@ -154,6 +154,18 @@ class Files:
             await in_thread(self.store.remove_part, file["id"], part)
         return Received(part, length, outcome)
 
+    async def download_result(self, actor: Actor, number: str, purpose: str | None = None) -> Response:
+        """Respond with the result file of a case. The download is recorded only once the store has responded, because
+        it may count as delivery."""
+        found = await self._rpc.by(actor).call(cases.download_result_file, number, purpose)
+        response = await self.download(found["file"])
+        response.headers["Cache-Control"] = "no-store"
+        # offices issue their documents in Chinese
+        await self._rpc.by(actor).call(
+            cases.note_result_download, number, "zh-Hans", found["file"]["sha256"], found["result"]
+        )
+        return response
+
     async def download(self, file: dict[str, Any]) -> Response:
         """Respond with a file that the browser saves and does not show, since a stranger's file must never run as a
         page of ours."""

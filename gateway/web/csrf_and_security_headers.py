@@ -24,15 +24,17 @@ UPLOADS = re.compile(
     r"|/department/bulletins/[^/]+/files"
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
+    r"|/api/v1/cases/[^/]+/result/file"
     r"|/operator/city/workbook(/import)?"
 )
 """Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
 themselves."""
 WITH_PICTURES = re.compile(
     r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+|/operator/city"
+    r"|(/app|/hall)?/cases/[^/]+/(actions|notes)"
 )
-"""Matches the pages whose form may contain pictures. The limit for larger requests only applies there if the form
-really contains files."""
+"""Matches the pages whose form may contain pictures or a result file. The limit for larger requests only applies there
+if the form really contains files."""
 MAX_HEADERS = 32_768
 MAX_ACCEPT = 1_000
 DRAIN_SECONDS = 10.0

@@ -7,6 +7,7 @@ from typing import Any, TypedDict
 
 from chassis.db.database import Session
 from chassis.domain.case_responses import (
+    AttachmentView,
     CaseDetail,
     CaseFile,
     DocumentsView,
@@ -21,9 +22,12 @@ from contracts.doubts import find_doubts
 from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from services.cases import access_log, store
 from services.cases.applicant_contact.queries import call_view
+from services.cases.attachments import result_file
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_visible
+from services.cases.attachments.domain import Attachment
 from services.cases.attachments.move_file import may_move
+from services.cases.attachments.views import attachment_view
 from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers, notes
@@ -146,7 +150,8 @@ def get_case_file(
     described = declaration_rules.described(item.description)
     evidence = evidence_of(tx, case, form, purpose)
     declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
-    documents = _documents(tx, found, described, rows, declared, fetched_in(evidence))
+    attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
+    documents = _documents(tx, attached, described, rows, declared, fetched_in(evidence))
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -169,7 +174,7 @@ def get_case_file(
     }
     if case_opinions:
         file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names) for each in case_opinions]
-    file |= _correctable_view(tx.actor, case, undoable)
+    file |= _correctable_view(tx.actor, case, undoable, attached)
     if check := declaration_queries.check_of(tx, case):
         file["declaration_check"] = check
     may_check = bool(check and check["may_record"])
@@ -201,14 +206,17 @@ def _steps(case: Case, procedure: Procedure) -> StepsView:
 class _Correctable(TypedDict, total=False):
     moves_files: bool
     undoable: int
+    result_file: AttachmentView
 
 
-def _correctable_view(actor: Actor, case: Case, undoable: Any | None) -> _Correctable:
-    """Return which mistakes this reader may correct: whether they may move files to other documents, and which entry of
-    the history they may undo."""
+def _correctable_view(actor: Actor, case: Case, undoable: Any | None, attached: Sequence[Attachment]) -> _Correctable:
+    """Return which mistakes this reader may correct: whether they may move files to other documents, which entry of the
+    history they may undo, and the result file that is not issued yet."""
     view: _Correctable = {"moves_files": True} if may_move(actor, case) else {}
     if undoable is not None:
         view["undoable"] = undoable.sequence
+    if (pending := result_file.pending_in(attached)) and result_file.may_read(actor, case):
+        view["result_file"] = attachment_view(pending[-1])
     return view
 
 
@@ -230,7 +238,7 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
 
 def _documents(
     tx: Transaction,
-    found: store.LoadedCase,
+    attached: Sequence[Attachment],
     described: dict[str, Any],
     history: Sequence[Any],
     declared: Sequence[Declaration],
@@ -240,7 +248,6 @@ def _documents(
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
-    attached = attachments.list_of_case(tx.session, tx.ciphers.files, found.case.number) if found.has_files else []
     files = [each for each in attached if is_visible(tx, each)]
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched)

@@ -96,6 +96,9 @@ routes:
   GET /api/v1/cases/{number}/result: {names: result}
   GET /api/v1/cases/{number}/result/details: {names: result}
   GET /api/v1/cases/{number}/result/sealed: {names: result}
+  GET /api/v1/cases/{number}/result/file: {names: result}
+  POST /api/v1/cases/{number}/result/file: {names: result, may: officers system, sends: {file: scan.txt}}
+  DELETE /api/v1/cases/{number}/result/file: {names: result, may: officers system}
   POST /api/v1/cases/{number}/result/revocation: {names: result, may: officers system, sends: {reason: x, note: x}}
   POST /api/v1/cases/{number}/second-officer-requests: {names: result, may: officers, sends: {act: reopen, note: ""}}
   POST /api/v1/cases/{number}/second-officer-requests/{request}/confirmation: {names: result, may: officers}
@@ -219,6 +222,7 @@ routes:
   GET /cases/{number}/result: {names: result}
   GET /cases/{number}/result.pdf: {names: result}
   GET /cases/{number}/result/sealed: {names: result}
+  GET /cases/{number}/result/file: {names: result}
   POST /cases/{number}/result/revocation: {names: result, may: officers, sends: {reason: x}}
   GET /cases/{number}/encounters: {names: rated-case, may: citizen clerks officers}
   GET /cases/{number}/rating: {names: rated-case, may: citizen clerks officers}

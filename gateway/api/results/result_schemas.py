@@ -39,6 +39,9 @@ class _Result(BaseModel):
     )
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: datetime | None
+    file_sha256: str | None = Field(
+        default=None, description="the SHA-256 of the file that the office has issued with it, if any"
+    )
 
 
 class Certificate(_Result):

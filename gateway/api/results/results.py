@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from typing import Annotated, Any
 
 from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
+from contracts.files import RESULT_DOCUMENT
 from gateway.api import etags
-from gateway.api.authentication import CasesActor, Services
+from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.cases import IfMatch, Purpose
+from gateway.api.documents.document_schemas import File
+from gateway.api.documents.documents import FORM_OF_CASE
 from gateway.api.results.result_schemas import CertificateList, ResultDetails, Revocation, Verification
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
 from gateway.certificates.download import download, download_sealed, unprinted_in
+from gateway.files.multipart import FileForm
 from gateway.i18n import preferred
 from gateway.rpc_methods import cases
 
@@ -25,6 +30,8 @@ ResultLanguage = Annotated[
     Query(alias="lang", description="the language of the document. Without it, `Accept-Language` decides"),
 ]
 NO_STORE = {"Cache-Control": "no-store"}
+FILE_FORM = deepcopy(FORM_OF_CASE)
+del FILE_FORM["requestBody"]["content"]["multipart/form-data"]["schema"]["properties"]["document"]
 
 
 @router.get(
@@ -72,6 +79,36 @@ async def download_sealed_result(
     revoked or superseded, and while the seal is on its way: try again some minutes later.
     """
     return await download_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
+
+
+@router.post("/cases/{number:code}/result/file", status_code=201, response_model=File, openapi_extra=FILE_FORM)
+async def upload_result_file(request: Request, actor: CasesActor, files: FileService, number: str) -> Response:
+    """Upload the file that the approval of an open case will issue: PDF, OFD, a picture, DOCX or XLSX, up to 20 MB. It
+    replaces the one before it. The applicant sees nothing of it until the approval.
+
+    This is for officers, unless a colleague has the case, and for a department's own system that has it. A system names
+    its official by `official_id` and `official_name`. The response is 409 after the decision.
+    """
+    form = FileForm(request)
+    await form.begin()
+    file = await files.take_form(request, form, actor, {"result": number}, RESULT_DOCUMENT)
+    return JSONResponse(file, 201, headers={"Location": f"/api/v1/documents/{file['id']}"})
+
+
+@router.delete("/cases/{number:code}/result/file", status_code=204)
+async def remove_result_file(services: Services, actor: CasesActor, number: str) -> Response:
+    """Remove the result file of an open case, if it has one. The response is 409 after the decision."""
+    await services.by(actor).call(cases.remove_result_file, number)
+    return Response(status_code=204)
+
+
+@router.get("/cases/{number:code}/result/file", response_class=Response, responses={200: {"content": {"*/*": FILE}}})
+async def download_result_file(actor: CasesActor, files: FileService, number: str, purpose: Purpose = None) -> Response:
+    """Download the file that the office has issued with its approval. Its holder can see who downloaded it.
+
+    The response is 404 if no file was issued, and 409 for a result that was revoked or superseded.
+    """
+    return await files.download_result(actor, number, purpose)
 
 
 @router.get("/cases/{number:code}/result/details", response_model=ResultDetails)

@@ -19,6 +19,7 @@ from gateway.pages.cases import (
     approval_fields,
     certificate_conflict,
     refusal_confirmation,
+    result_file,
     second_officer_panel,
     status_text,
     workflow_steps,
@@ -103,6 +104,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
         "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in actions else "",
         "granted": approval_fields.form_of(file, posted, page.translate, common["faults"]) if may_approve else None,
+        "result_file": result_file.field_of(file) if may_approve else None,
         "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
         "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
         "reasoned": [

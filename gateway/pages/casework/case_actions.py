@@ -24,6 +24,7 @@ from gateway.pages.cases import (
     approval_fields,
     certificate_conflict,
     refusal_confirmation,
+    result_file,
     second_officer_panel,
     worklist,
 )
@@ -81,11 +82,20 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
 
 @router.post("/{number:code}/actions")
 async def act_on_case(page: ThisPage, number: str) -> Response:
-    posted = await page.form()
+    posted, file_error = await result_file.read_form(page, number)
+    if file_error:
+        return await show_page(page, number, 422, file_error, result_file.FIELD_ID, posted=posted)
     action = _action_in(posted)
+    if result_file.is_too_late(page):
+        file = await read_file(page, number)
+        # an approval without a file is a colleague's, and not the first press of this button
+        repeated = action if (file["result"] or {}).get("has_file") else ""
+        return await _show_changed(page, file, repeated, posted, 409)
+    if result_file.REMOVE in posted:
+        return await _remove_result_file(page, number, posted)
     if is_cancelled(posted) or ("action" in posted and not action):
-        # no action was chosen: somebody has pressed Enter in a field, or has gone back from a question. Show the form
-        # with what was typed
+        # no action was chosen: somebody has pressed Enter in a field, only uploaded a file, or gone back from a
+        # question. Show the form with what was typed
         return await show_page(page, number, posted=posted)
     if action in refusal_confirmation.REASONED:
         error = (
@@ -96,6 +106,14 @@ async def act_on_case(page: ThisPage, number: str) -> Response:
         if error or not is_confirmed(posted):
             return await _ask_before_refusing(page, number, action, posted, error)
     return await _act(page, number, action, posted)
+
+
+async def _remove_result_file(page: Page, number: str, posted: FormData) -> Response:
+    try:
+        await page.call(cases.remove_result_file, number)
+    except (ActionNotAllowed, NotPermitted):
+        return await show_page(page, number, 409, page.translate(_CONFLICT_MESSAGES[409]), posted=posted)
+    return await show_page(page, number, posted=posted)
 
 
 def _action_in(posted: FormData) -> str:
@@ -239,7 +257,9 @@ def _note_error(page: Page, error: InvalidInput, action: str = "") -> str:
 
 @router.post("/{number:code}/notes")
 async def add_note(page: ThisPage, number: str) -> Response:
-    posted = await page.form()
+    posted, file_error = await result_file.read_form(page, number)
+    if file_error:
+        return await show_page(page, number, 422, file_error, result_file.FIELD_ID, posted=posted)
     try:
         await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
     except InvalidInput as error:

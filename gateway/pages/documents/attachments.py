@@ -14,7 +14,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.files import FAULTS, PICTURES, accepted, takes_pictures
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
@@ -95,7 +95,7 @@ def described(
                 "earlier": earlier.get(code, []),
                 "accept": accepted(by_code[code]["types"]),
                 "most": by_code[code]["most"],
-                "fault": _upload_error_text(code, page) or errors.get(code, ""),
+                "fault": upload_error_text(code, page) or errors.get(code, ""),
             }
         )
     return shown
@@ -140,7 +140,7 @@ def size(length: int) -> str:
     return f"{length / 2**20:.1f} MB" if length >= 100_000 else f"{max(1, round(length / 1024))} KB"
 
 
-def _upload_error_text(code: str, page: Page) -> str:
+def upload_error_text(code: str, page: Page) -> str:
     """Return the text that the page shows if the file that was just uploaded for this document was refused. Otherwise
     return an empty string.
 
@@ -213,8 +213,8 @@ async def _save_upload(page: Page, form: FileForm, target: dict[str, str], docum
         await files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
     except InvalidInput as error:
         return {"document": document, **refusal_result(error)}
-    except ActionNotAllowed:
-        # the case was decided in the meantime, so the page shows its present state
+    except (ActionNotAllowed, NotPermitted):
+        # the case was decided or reassigned in the meantime, so the page shows its present state
         return {}
     except NotFound:
         # the draft was filed or deleted elsewhere. The code that then saves or files it informs the person

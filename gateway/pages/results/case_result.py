@@ -11,6 +11,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.certificates.texts import granted_in_words
+from gateway.files.service import Files
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.casework import second_officer_confirmation
@@ -88,6 +89,18 @@ async def download_sealed_result(page: ThisPage, number: str) -> Response:
     _ = page.signed_in
     try:
         return await download_sealed(page.rpc, page.request.app.state.files.store, page.actor, number)
+    except ActionNotAllowed as error:
+        return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
+
+
+@router.get("/{number:code}/result/file", dependencies=[MayBeSaved])
+async def download_result_file(page: ThisPage, number: str) -> Response:
+    if not _may_download(page):
+        return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
+    _ = page.signed_in
+    files: Files = page.request.app.state.files
+    try:
+        return await files.download_result(page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 

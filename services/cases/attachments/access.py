@@ -13,7 +13,7 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import ASSIGNMENT, InvalidInput, NotFound, NotPermitted
 from services.cases import draft_access
 from services.cases import store as case_store
-from services.cases.attachments import store
+from services.cases.attachments import result_file, store
 from services.cases.attachments.domain import Attachment
 from services.cases.case_number import is_case_number
 from services.cases.joint_parts import domain as joint_rules
@@ -33,7 +33,7 @@ class UploadTarget:
     `status` is the status of the case. For a joint case, `joint` is its number and `number` is one of its parts. The
     file then serves every part that asks for the document. `is_whole` says that the file was handed in for the joint
     case, not for that part. `answers` is the sequence of a case whose applicant has to answer a request of staff.
-    `system` is the department's own system that hands in the file.
+    `system` is the department's own system that hands in the file. `is_result` says that it is a result file.
     """
 
     applicant: str
@@ -46,13 +46,14 @@ class UploadTarget:
     is_whole: bool = False
     answers: int | None = None
     system: str | None = None
+    is_result: bool = False
 
 
 def require_target(tx: Transaction, target: object) -> UploadTarget:
     """Return the draft, case or joint case that `target` names.
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Raise `NotFound` unless the draft or case
-    belongs to the actor or to the person for whom they act.
+    belongs to the actor or to the person for whom they act. `{"result": number}` is the result file of a case.
     """
     match target:
         case {"draft": draft, **others} if not others:
@@ -61,6 +62,9 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
             return _case(tx, number)
         case {"joint": number, **others} if not others:
             return _joint(tx, number)
+        case {"result": number, **others} if not others:
+            case = result_file.lock_to_change(tx, number)
+            return UploadTarget(tx.actor.subject, case.item, case.item_version, number=case.number, is_result=True)
     raise InvalidInput([{"pointer": "/target", "rule": "type", "value": "object"}])
 
 
@@ -159,7 +163,8 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
     """
     if attachment.added_by is not None:
         system = roles.system_of(attachment.added_by) or attachment.added_by
-        if tx.actor.is_case_system and tx.actor.client == system:
+        is_uploader = attachment.is_result and roles.is_staff(tx.actor) and tx.actor.subject == attachment.added_by
+        if is_uploader or (tx.actor.is_case_system and tx.actor.client == system):
             return attachment
         raise NotFound("attachment", attachment.id)
     is_own = attachment.applicant == tx.actor.subject and not roles.is_api_client(tx.actor)

@@ -22,7 +22,7 @@ from contracts.errors import (
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
 from services.cases import store as case_store
 from services.cases import validation
-from services.cases.attachments import domain, joint_documents, store
+from services.cases.attachments import domain, joint_documents, result_file, store
 from services.cases.attachments.access import (
     UploadTarget,
     require,
@@ -86,6 +86,9 @@ def save_part(
     if len(attachment.parts) >= domain.MAX_PARTS:
         raise InvalidInput([validation.field_error("/file", "file.parts", domain.MAX_PARTS)])
     is_complete = is_last or received == attachment.length
+    if is_complete and attachment.is_result:
+        # this also refuses the file if the case was decided during the upload
+        result_file.remove_pending(tx, attachment.number or "")
     parts = (*attachment.parts, (domain.require_part(part), length)) if length else attachment.parts
     attachment = replace(
         attachment,
@@ -280,6 +283,8 @@ def list_existing(tx: Transaction, upload_target: UploadTarget) -> list[Attachme
 
 
 def require_document(tx: Transaction, upload_target: UploadTarget, code: object) -> Document:
+    if upload_target.is_result:
+        return domain.RESULT_RULES
     item = tx.item(upload_target.item, upload_target.item_version)
     documents = domain.documents_of(joint_documents.described(tx.catalogue, item))
     if upload_target.joint is not None:
@@ -311,6 +316,8 @@ def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, 
 
 
 def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]) -> dict[str, Document]:
+    if attachment.is_result:
+        return {attachment.document: domain.RESULT_RULES}
     if attachment.joint is not None:
         return _of_joint(tx, attachment.joint)
     return domain.documents_of(joint_documents.described(tx.catalogue, tx.item(*item)))

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from contracts import typed
 from contracts.errors import Fault, InvalidInput
-from contracts.files import DEFAULT_TYPES, MAX_BYTES, MAX_SENT
+from contracts.files import DEFAULT_TYPES, MAX_BYTES, MAX_SENT, RESULT_DOCUMENT, RESULT_TYPES
 
 UPLOADING: Final = "uploading"
 RECEIVED: Final = "received"
@@ -53,6 +53,9 @@ ACCEPTANCE: Final = "acceptance"
 DEPARTMENT: Final = "department"
 """The source of documents that a department has, and not the applicant."""
 
+ISSUED_RESULT: Final = "_issued"
+"""The document code of a result file after the approval."""
+
 MAX_NAME: Final = 200
 # these characters break lines or are not printable; unusual spaces are allowed, because some systems put them into
 # names
@@ -72,7 +75,8 @@ class Attachment:
     not submitted it yet. Until then the file is the applicant's own, as in a draft.
 
     `added_by` is the official of a department's own system who has handed in the file, or None if it is the
-    applicant's. While it arrives, this is the system.
+    applicant's. While it arrives, this is the system. In a result file, `applicant` is the uploader, and `added_by` may
+    be an officer.
     """
 
     id: str
@@ -94,6 +98,10 @@ class Attachment:
     joint: str | None = None
     answers: int | None = None
     added_by: str | None = None
+
+    @property
+    def is_result(self) -> bool:
+        return self.document in (RESULT_DOCUMENT, ISSUED_RESULT)
 
     @property
     def extension(self) -> str:
@@ -131,6 +139,11 @@ class Document:
             source=described["source"],
             is_printed=bool(described.get("is_printed")),
         )
+
+
+RESULT_RULES: Final = Document.of(
+    {"code": RESULT_DOCUMENT, "accept": RESULT_TYPES, "required": False, "source": DEPARTMENT}
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -190,7 +203,10 @@ def require_quota(document: Document, existing: Iterable[Attachment], length: in
     """Raise `InvalidInput` if the file exceeds the limits of its document, its draft or its case."""
     if not 0 < length <= MAX_SENT:
         raise InvalidInput([{"pointer": "/file", "rule": "file", "value": "empty" if length == 0 else "too-large"}])
-    counted = [each for each in existing if each.status in COUNTED]
+    if document is RESULT_RULES:
+        # it replaces the one before it, and is outside the applicant's quota
+        return
+    counted = [each for each in existing if each.status in COUNTED and not each.is_result]
     if sum(each.document == document.code for each in counted) >= document.max_files:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
     if len(counted) >= MAX_FILES:

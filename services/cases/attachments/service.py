@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.attachments import begin_upload, move_file, reusable_files
+from services.cases.attachments import begin_upload, move_file, result_file, reusable_files
 from services.cases.attachments import commands as attachment_commands
 from services.cases.attachments import queries as attachment_queries
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
@@ -17,6 +17,7 @@ class AttachmentEntrypoints(CasesBase):
     delete_attachment = rpc_of_filer(attachment_commands.delete_attachment)
     get_attachment_for = rpc_in_transaction(move_file.get_attachment_for)
     move_attachment = rpc_in_transaction(move_file.move_attachment)
+    remove_result_file = rpc_in_transaction(result_file.remove_pending)
     save_checked = rpc_in_transaction(attachment_commands.save_checked)
     take_unchecked = rpc_in_transaction(attachment_commands.take_unchecked)
     take_unwanted = rpc_in_transaction(attachment_commands.take_unwanted)

@@ -918,6 +918,7 @@ CREATE TABLE results (
     preferred_at timestamp with time zone,
     number_hashes text[],
     issuer_name jsonb,
+    file_sha256 text,
     CONSTRAINT results_check CHECK ((valid_until >= issued_on)),
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
@@ -1103,7 +1104,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0087');
+INSERT INTO alembic_version VALUES ('0088');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

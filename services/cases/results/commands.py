@@ -5,14 +5,15 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
+from typing import Any, TypedDict
 
 from chassis.db import rate_limits
 from contracts import access
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases import access_log, validation
 from services.cases import store as cases
+from services.cases.attachments import result_file
 from services.cases.attachments.views import to_check_view
 from services.cases.case_number import filing_day
 from services.cases.casework import idempotency, staff_version_conflicts
@@ -48,10 +49,7 @@ def download_result(
     _require_not_ended(result, tx.now)
     if content.is_lost:
         raise ActionNotAllowed("download_result", "lost")
-    exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
-    if exceeded:
-        raise too_many(exceeded)
-    access_log.log_access(tx, case, access.RESULT, purpose)
+    _begin_download(tx, keys, case, result, purpose)
     item = tx.item(case.item, case.item_version)
     photo = photo_of(tx, result, item)
     sealed = official_seals.sealed_of(tx, result) if tx.has_seals else None
@@ -62,8 +60,31 @@ def download_result(
     }
 
 
+class FileDownload(TypedDict):
+    result: str
+    file: dict[str, Any]
+
+
+def download_file(tx: Transaction, keys: ResultKeys, number: str, purpose: str | None) -> FileDownload:
+    """Return the id of a result, and what the gateway needs to serve its file. Otherwise like `download_result`."""
+    case, result, _ = require_result(tx, number)
+    file = result_file.find_issued(tx, case.number, result.file_sha256)
+    if file is None:
+        raise NotFound("result", case.number)
+    _require_not_ended(result, tx.now)
+    _begin_download(tx, keys, case, result, purpose)
+    return {"result": result.id, "file": to_check_view(file, None)}
+
+
+def _begin_download(tx: Transaction, keys: ResultKeys, case: Case, result: Result, purpose: str | None) -> None:
+    exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+    if exceeded:
+        raise too_many(exceeded)
+    access_log.log_access(tx, case, access.RESULT, purpose)
+
+
 def record_download(tx: Transaction, number: str, language: str, sha256: str, made_of: str) -> None:
-    """Record that a document of the result was made and given out, with the recipient and the document's digest.
+    """Record that a document of the result, or its file, was given out, with the recipient and the digest.
 
     For the holder this counts as delivery, unless a kiosk has printed it without its seal. `made_of` is the id of the
     result in the document, because another decision may have issued a new result since then. Raise `NotFound`,
@@ -80,7 +101,9 @@ def record_download(tx: Transaction, number: str, language: str, sha256: str, ma
     part = roles.role_in(tx.actor, case)
     is_staffs = tx.actor.act is None and part in states.STAFF
     by = tx.actor.as_staff(part) if is_staffs else tx.actor
-    store.save_document(tx.session, result.id, language, sha256, tx.now)
+    is_file = sha256 == result.file_sha256
+    if not is_file:
+        store.save_document(tx.session, result.id, language, sha256, tx.now)
     store.add_download(
         tx.session,
         {
@@ -97,7 +120,7 @@ def record_download(tx: Transaction, number: str, language: str, sha256: str, ma
     is_copy = by.channel == "kiosk" and official_seals.lacks_seal(tx, result, sha256)
     if tx.actor.subject == case.applicant and not is_copy:
         item = tx.item(case.item, case.item_version)
-        _deliver_by_download(tx, case, item, result)
+        _deliver_by_download(tx, case, item, result, is_file=is_file)
 
 
 def _require_not_ended(result: Result, now: datetime) -> None:
@@ -106,12 +129,13 @@ def _require_not_ended(result: Result, now: datetime) -> None:
         raise ActionNotAllowed("download_result", status)
 
 
-def _deliver_by_download(tx: Transaction, case: Case, item: ServiceItem, result: Result) -> None:
-    """Mark the case as delivered by the download, unless its result is on paper: the document only describes that
-    result."""
+def _deliver_by_download(tx: Transaction, case: Case, item: ServiceItem, result: Result, *, is_file: bool) -> None:
+    """Mark the case as delivered by the download, unless the document only describes a result on paper or in a file."""
     delivery_method = "counter" if tx.actor.channel == "hall" else "download"
     is_by_document = result.form == domain.CERTIFICATE or result.decision == "refused"
-    if case.delivered_by is not None or case.status != states.CLOSED or not is_by_document:
+    # otherwise the file is only a copy of what has to be handed over on paper
+    is_by_file = is_file and "download" in item.procedure.delivery
+    if case.delivered_by is not None or case.status != states.CLOSED or not (is_by_document or is_by_file):
         return
     if result.decision == "approved" and delivery_method not in item.procedure.delivery:
         return

@@ -16,6 +16,7 @@ from contracts.errors import Fault, InvalidInput
 from contracts.events import CaseReopened, ResultIssued
 from services.cases import store as cases
 from services.cases import validation
+from services.cases.attachments import result_file
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
@@ -83,7 +84,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
     stated = domain.stated(declared, answers)
-    serial = store.next_serial(tx.session, case.number)
+    serial, has_file = store.load_next(tx.session, case.number)
     result = Result(
         id=str(uuid.uuid4()),
         number=case.number,
@@ -101,6 +102,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         issued_on=issued_on,
         valid_until=domain.first_end(issued_on, declared, decision_input.granted) if is_granted else None,
         issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
+        file_sha256=result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None,
         region=case.region,
     )
     if is_granted:

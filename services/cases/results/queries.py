@@ -79,7 +79,8 @@ def summary(tx: Transaction, number: str) -> dict[str, Any] | None:
         return None
     result, content = found
     granted = granted_fields(content, tx.item(result.item, result.item_version))
-    return {"form": result.form, "decision": result.decision, "status": result.status, "granted": granted}
+    shown = {"form": result.form, "decision": result.decision, "status": result.status, "granted": granted}
+    return shown | {"has_file": True} if result.file_sha256 and result.status == domain.VALID else shown
 
 
 def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str, Any]:

@@ -32,6 +32,11 @@ class ResultEntrypoints(CasesBase):
         with self.transaction() as tx:
             return commands.download_result(tx, self._result_keys(), number, language, purpose)
 
+    @rpc
+    def download_result_file(self, number: str, purpose: str | None = None) -> commands.FileDownload:
+        with self.transaction() as tx:
+            return commands.download_file(tx, self._result_keys(), number, purpose)
+
     note_result_download = rpc_in_transaction(commands.record_download)
     revoke_result = rpc_in_transaction(commands.revoke_result)
     ask_for_photo = rpc_in_transaction(photos.ask_for_photo)

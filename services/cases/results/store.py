@@ -14,6 +14,7 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.util import readable_codes
+from contracts.files import RESULT_DOCUMENT
 from services.cases.results.certificate_replacement_rules import HeldCertificate
 from services.cases.results.domain import LOST, Content, Result
 
@@ -112,7 +113,11 @@ _TYPES_WITH_SEVERAL = text(
     " GROUP BY paper HAVING count(*) > 1 ORDER BY paper"
 )
 _FILED_AT = text("SELECT submitted_at FROM joint_cases WHERE number = :joint")
-_LAST_SERIAL = text("SELECT coalesce(max(serial), 0) FROM results WHERE number = :number")
+_NEXT = text(
+    "SELECT coalesce(max(serial), 0) + 1 AS serial,"
+    " EXISTS (SELECT FROM attachments WHERE number = :number AND document = :document) AS has_file"
+    " FROM results WHERE number = :number"
+)
 _OF_CASE = text(
     f"SELECT {_COLUMNS}, content FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1"  # noqa: S608
 )
@@ -257,9 +262,10 @@ def restore(session: Session, restored: Result, *, instead_of: str) -> None:
     session.execute(_PASS_ON, {"id": restored.id, "undone": instead_of, "holder": restored.holder})
 
 
-def next_serial(session: Session, number: str) -> int:
-    """Return the serial number for the next result of the case. The case must be locked."""
-    return int(session.execute(_LAST_SERIAL, {"number": number}).scalar_one()) + 1
+def load_next(session: Session, number: str) -> tuple[int, bool]:
+    """Return the serial number for the next result of a locked case, and whether a file was uploaded for it."""
+    row = session.execute(_NEXT, {"number": number, "document": RESULT_DOCUMENT}).one()
+    return row.serial, row.has_file
 
 
 def load_newest(session: Session, cipher: DataCipher, number: str) -> tuple[Result, Content] | None:

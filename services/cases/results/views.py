@@ -47,6 +47,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
 
     `issuer` has the codes by which a seal service knows the authority.
     """
+    is_on_paper = not (result.file_sha256 and "download" in item.procedure.delivery)
     return _public(result, item, result.issued_on, issuer) | {
         "issuer": asdict(issuer),
         "result": result.id,
@@ -54,7 +55,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "code": content.code,
         "reason": _reason(result, content),
         "legal_basis": item.description.get("legal_basis", {}),
-        "result_name": item.description.get("result", {}).get("name", {}),
+        "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
         "fields": _fields(content, item),
     }
 
@@ -149,6 +150,7 @@ def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dic
         "has_validity": _has_validity(result, item),
         "status": result.status_on(day),
         "ended_at": _time(result.ended_at),
+        "file_sha256": result.file_sha256,
     }
 
 
