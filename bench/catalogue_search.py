@@ -16,9 +16,11 @@ import httpx2
 from chassis.db.database import Database
 from chassis.util.chinese_scripts import to_pinyin, to_traditional
 from onehall.local.platform import Platform
-from services.cases.catalogue import document_kinds, listing, publishing, yaml_loader
+from services.cases.catalogue import document_kinds, listing, yaml_loader
 from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.source.compiler import compile_source
+from services.cases.catalogue.source.publishing import apply, plan_import
 from services.cases.catalogue.validation import circular_and_strange_proofs
 from services.cases.catalogue.validation.circular_and_strange_proofs import ProofGraph
 from tests.support.factories.official_lists import as_csv, rows
@@ -47,8 +49,9 @@ def measure_import(platform: Platform) -> float:
     """Return how many seconds it takes to import the list of a whole district, from the file to the commit."""
     database = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
     begin = time.perf_counter()
+    plan = plan_import(database, _sources())
     with database.transaction() as session:
-        publishing.publish_import(session, _imported(), datetime.now(UTC))
+        apply(session, plan, datetime.now(UTC))
     return time.perf_counter() - begin
 
 
@@ -86,11 +89,15 @@ def _check(items: list[dict[str, Any]], cycles: int) -> float:
     return spent
 
 
-def _imported() -> list[dict[str, Any]]:
+def _sources() -> list[dict[str, Any]]:
     content = REAL_LIST.read_bytes() if REAL_LIST.is_file() else as_csv(rows(MADE))
-    return item_lists.read_list(
-        content, {str(each.description.get("official_code")) for each in yaml_loader.shipped().all()}
-    ).items
+    shipped = {each.code: each.description for each in yaml_loader.shipped().all()}
+    read = item_lists.ListReader().read([("list", content)], shipped.values())
+    return [each for each in read.sources if each["code"] not in shipped]
+
+
+def _imported() -> list[dict[str, Any]]:
+    return [each for source in _sources() for each in compile_source(source, online=False)]
 
 
 def _queries() -> Iterator[str]:

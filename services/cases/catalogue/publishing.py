@@ -60,21 +60,6 @@ def publish_files(
     )
 
 
-def publish_import(
-    session: Session, descriptions: Sequence[dict[str, Any]], at: datetime, checked: int | None = None
-) -> Published:
-    """Publish items from an imported list, which come without a version.
-
-    Each item that differs from the published one gets the next version.
-    """
-    is_checked = store.lock(session) == checked
-    current = store.load_published_versions(session)
-    new_versions = new_versions_of_import(descriptions, current)
-    return _publish(
-        session, new_versions, current, IMPORT, at, len(descriptions) - len(new_versions), is_checked=is_checked
-    )
-
-
 def check_before(database: Database, new_versions_of: NewVersionsOf, descriptions: Sequence[dict[str, Any]]) -> int:
     """Check the items against the current catalogue and return its revision. Raise `BrokenCatalogue`.
 
@@ -97,21 +82,6 @@ def new_versions_of_files(
     if errors:
         raise BrokenCatalogue(errors)
     return [each for each in descriptions if is_newer(each, current)]
-
-
-def new_versions_of_import(
-    descriptions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]
-) -> list[dict[str, Any]]:
-    taken = [each["code"] for each in descriptions if is_our_own(each["code"], current)]
-    errors = [error_messages.item_error(code, "$.code", "taken") for code in taken]
-    if errors:
-        raise BrokenCatalogue(errors)
-    new_versions = []
-    for each in descriptions:
-        before = current.get(each["code"])
-        if before is None or before.digest != digest(each):
-            new_versions.append(each | {"version": before.version + 1 if before else 1})
-    return new_versions
 
 
 def seed(
@@ -146,11 +116,6 @@ def seed(
         for error in broken.errors:
             log.error("no service item was published, because one has a fault: %s", error)  # noqa: TRY400 - a traceback would add nothing
     return Published(new=0, changed=0, unchanged=len(descriptions))
-
-
-def is_our_own(code: str, current: Mapping[str, PublishedVersion]) -> bool:
-    before = current.get(code)
-    return before is not None and before.origin != IMPORT
 
 
 def is_newer(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> bool:

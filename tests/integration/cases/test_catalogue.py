@@ -278,8 +278,8 @@ def test_importing_a_list_emits_no_events(cases_database, run):
 
 def test_importing_a_list_is_idempotent(run, replica):
     read, records = replica(), own_rows(60)
-    assert run("import", as_csv(records)) == (0, "60 new, 0 changed, 0 unchanged, 0 with a form here\n", "")
-    assert run("import", as_csv(records)) == (0, "0 new, 0 changed, 60 unchanged, 0 with a form here\n", "")
+    assert run("import", as_csv(records))[:2] == (0, "60 new, 0 changed, 0 unchanged, 0 with a form here\n")
+    assert run("import", as_csv(records))[:2] == (0, "0 new, 0 changed, 60 unchanged, 0 with a form here\n")
     read.refresh()
     imported = read().get(records[7]["item_code"])
     assert (imported.version, imported.is_online) == (1, False)
@@ -311,9 +311,8 @@ def test_an_import_keeps_an_item_that_has_a_form(run, replica):
 def test_an_import_never_replaces_a_fully_described_item(run, publish, item):
     assert run("import", as_csv([own_rows(1)[0] | {"item_code": "elderly-card"}]))[1].endswith("1 with a form here\n")
     publish(closed(item))
-    code, _, errors = run("import", as_csv([own_rows(1)[0] | {"item_code": item["code"]}]))
-    assert code == 2
-    assert "list.csv:2: $.code: an item that is described in full here" in errors
+    printed = run("import", as_csv([own_rows(1)[0] | {"item_code": item["code"]}, *own_rows(1)]))[1]
+    assert printed == "1 new, 0 changed, 0 unchanged, 1 with a form here\n"
 
 
 def test_an_item_with_a_form_replaces_an_imported_listing(run, replica, publish, item):
@@ -348,10 +347,10 @@ def test_a_release_changes_nothing_that_the_city_has_changed(cases_database, rep
 
 def test_a_broken_row_imports_nothing(run, replica):
     read, records = replica(), own_rows(5)
-    records[3] |= {"kind": "许可"}
+    records[3] |= {"kind": "杂项"}
     code, printed, errors = run("import", as_csv(records))
     assert (code, printed) == (2, "")
-    assert "list.csv:5: kind '许可'" in errors
+    assert "list.csv:5: kind '杂项'" in errors
     assert "nothing was published: 1 faults" in errors
     read.refresh()
     assert records[0]["item_code"] not in read()
@@ -615,6 +614,6 @@ def test_an_import_finds_departments_in_the_directory_and_keeps_item_codes(cases
     )
     assert printed.startswith("1 new, 1 changed")
     assert loaded(cases_database).get(number).department == "mzj"
-    assert [line.partition(" in 1 rows")[0] for line in warnings.splitlines()] == [
+    assert [line.partition(" in 1 rows")[0] for line in warnings.splitlines() if line.startswith("warning")] == [
         "warning: new department 林业局 (forestry)"
     ]

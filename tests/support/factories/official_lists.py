@@ -5,8 +5,12 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterable, Sequence
+from typing import Any
 
 import openpyxl
+
+from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.source.compiler import compile_source
 
 HEADER = ("item_code", "name", "department", "department_code", "region", "main_item", "kind")
 DEPARTMENTS = ("区民政局", "区人社局", "区行政审批局", "广安区税务局", "区公管办", "区档案馆")
@@ -62,3 +66,9 @@ def as_csv(records: list[dict[str, str]], header: tuple[str, ...] = HEADER) -> b
     writer.writeheader()
     writer.writerows(records)
     return file.getvalue().encode()
+
+
+def imported(content: bytes, published: Iterable[dict[str, Any]] = ()) -> list[dict[str, Any]]:
+    """Return the descriptions that an import makes of a list."""
+    sources = ListReader().read([("list", content)], published).sources
+    return [each for source in sources for each in compile_source(source, online=False)]

@@ -1,1 +1,1 @@
-"""Data import: reads official lists of service items from spreadsheets and CSV files."""
+"""Data import: reads official lists of service items and their guides from spreadsheets and CSV files."""

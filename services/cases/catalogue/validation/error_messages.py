@@ -44,11 +44,6 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "{entry} 在機構目錄中已停用",
         "{entry} is closed in the directory",
     ),
-    "taken": (
-        "本平台已有以此编码详细编写的事项",
-        "本平台已有以此編碼詳細編寫的事項",
-        "an item that is described in full here has this code",
-    ),
     "example": (
         "{pointer} 不符合 {rule} {value}",
         "{pointer} 不符合 {rule} {value}",

@@ -16,26 +16,30 @@ from chassis.domain.department_codes import department_of
 from chassis.util.chinese_scripts import to_simplified, to_traditional
 from chassis.util.spreadsheets.table_reader import tables
 from contracts.filters import is_part
-from services.cases.catalogue.data_import import item_lists
-from services.cases.catalogue.data_import.item_lists import BrokenList, read_list
+from services.cases.catalogue.data_import import tables as list_tables
+from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import.report import BrokenList
 from services.cases.catalogue.validation import item_rules
-from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, rows, saved
+from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, imported, rows, saved
 
 
 def errors_of(content):
     with pytest.raises(BrokenList) as refusal:
-        read_list(content, ())
-    return refusal.value.errors
+        imported(content)
+    return [(line.number, reason) for line, reason in refusal.value.errors]
 
 
 def test_a_row_becomes_a_signpost():
     row = rows(1)[0] | {"name": "养老机构\n 设立许可", "kind": "行政许可", "department": "区人社局"}
-    item = read_list(as_csv([row]), ()).items[0]
+    item = imported(as_csv([row]))[0]
+    assert item.pop("service")
     assert item == {
+        "version": 1,
+        "generated": True,
         "code": "512B000000000-511602000000-000-11511300008778693M-1-00",
         "online": False,
-        "name": {"zh-Hans": "养老机构 设立许可", "zh-Hant": "養老機構 設立許可"},
-        "main_item": {"zh-Hans": "水上运动场所的管理", "zh-Hant": "水上運動場所的管理"},
+        "name": {"zh-Hans": "养老机构 设立许可", "zh-Hant": "養老機構 設立許可", "en": "养老机构 设立许可"},
+        "main_item": {"zh-Hans": "水上运动场所的管理", "zh-Hant": "水上運動場所的管理", "en": "水上运动场所的管理"},
         "kind": "licence",
         "department": "human-resources",
         "department_name": {
@@ -50,7 +54,7 @@ def test_a_row_becomes_a_signpost():
 
 
 def test_every_row_passes_the_schema_and_its_codes_go_into_a_routing_key():
-    for item in read_list(as_csv(rows(50)), ()).items:
+    for item in imported(as_csv(rows(50))):
         assert item_rules.errors_of(item | {"version": 1}) == []
         assert all(is_part(item[part]) for part in ("code", "department", "region", "kind"))
 
@@ -66,43 +70,42 @@ def test_every_row_passes_the_schema_and_its_codes_go_into_a_routing_key():
     ],
 )
 def test_level_is_derived_from_the_region(region, stored, level):
-    item = read_list(as_csv([rows(1)[0] | {"region": region}]), ()).items[0]
+    item = imported(as_csv([rows(1)[0] | {"region": region}]))[0]
     assert (item["region"], item["level"]) == (stored, level)
 
 
-def test_item_that_is_already_described_here_is_skipped():
-    records = rows(3)
-    read = read_list(as_csv(records), {records[1]["item_code"]})
-    assert [item["code"] for item in read.items] == [records[0]["item_code"], records[2]["item_code"]]
-    assert read.known == 1
+def test_a_row_finds_the_item_that_has_its_official_code():
+    content = as_csv(rows(2))
+    first, second = imported(content)
+    own = second | {"code": "own-item", "official_code": second["code"]}
+    assert [item["code"] for item in imported(content, [own])] == [first["code"], "own-item"]
 
 
 def test_further_columns_and_another_order_do_no_harm():
     header = ("kind", "note", "region", "main_item", "item_code", "department", "name")
     records = [row | {"note": "x"} for row in rows(3)]
-    assert read_list(as_csv(records, header), ()).items == read_list(as_csv(records), ()).items
+    assert imported(as_csv(records, header)) == imported(as_csv(records))
 
 
 def test_with_and_without_a_byte_order_mark():
     content = as_csv(rows(3))
-    assert read_list(b"\xef\xbb\xbf" + content, ()).items == read_list(content, ()).items
+    assert imported(b"\xef\xbb\xbf" + content) == imported(content)
 
 
 @pytest.mark.parametrize(
     ("change", "reason"),
     [
-        ({"item_code": ""}, "item_code"),
         ({"item_code": "a.b"}, "item_code"),
         ({"item_code": "x" * 65}, "item_code"),
         ({"item_code": "../../etc"}, "item_code"),
-        ({"name": "  "}, "name is empty"),
+        ({"name": "  ", "main_item": ""}, "name is empty"),
         ({"name": "长" * 301}, "name is longer"),
         ({"name": "a\x00b"}, "control character"),
         ({"name": "a\u202eb"}, "control character"),
-        ({"name": "\u200b \ufeff"}, "name is empty"),
+        ({"name": "\u200b \ufeff", "main_item": ""}, "name is empty"),
         ({"department": ""}, "department is empty"),
         ({"region": "5116"}, "region"),
-        ({"kind": "许可"}, "kind"),
+        ({"kind": "杂项"}, "kind"),
         ({"main_item": "a\x1bb"}, "control character"),
     ],
 )
@@ -130,7 +133,7 @@ def test_line_numbers_account_for_line_breaks_in_cells():
 
 def test_blank_rows_are_skipped():
     content = as_csv(rows(3))
-    assert read_list(content + b",,,,,\r\n  \r\n\r\n, ,,,,\r\n", ()).items == read_list(content, ()).items
+    assert imported(content + b",,,,,\r\n  \r\n\r\n, ,,,,\r\n") == imported(content)
 
 
 def test_duplicate_code_is_rejected():
@@ -194,7 +197,7 @@ def as_text(table, separator=",", encoding="utf-8", end="\r\n"):
 @pytest.mark.parametrize("header", [HEADER, OFFICIAL])
 def test_list_is_read_in_every_common_format_and_encoding(content, header):
     records = rows(12)
-    assert read_list(content(table_of(records, header)), ()).items == read_list(as_csv(records), ()).items
+    assert imported(content(table_of(records, header))) == imported(as_csv(records))
 
 
 def test_merged_cell_applies_to_every_row():
@@ -202,7 +205,7 @@ def test_merged_cell_applies_to_every_row():
     table = table_of(records)
     for row in table[2:]:
         row[2] = ""
-    assert read_list(as_workbook(table, "C2:C5"), ()).items == read_list(as_csv(records), ()).items
+    assert imported(as_workbook(table, "C2:C5")) == imported(as_csv(records))
 
 
 @pytest.mark.parametrize("above", [1, 3])
@@ -212,17 +215,17 @@ def test_an_empty_merged_area_takes_nothing_from_the_rows_below(above, height):
     table = table_of(records)
     empty = [[""] * 7] * height
     content = as_workbook([*table[: above - 1], *empty, *table[above - 1 :]], f"A{above}:G{above + height - 1}")
-    assert read_list(content, ()).items == read_list(as_csv(records), ()).items
+    assert imported(content) == imported(as_csv(records))
 
 
 def test_an_item_may_have_several_rows_of_another_column():
     records = rows(3)
-    table, merged = [[*HEADER, "申请材料"]], []
+    table, merged = [[*HEADER, "内部备注"]], []
     for row in table_of(records)[1:]:
         first = len(table) + 1
         table += [[*row, "身份证"], [""] * 7 + ["户口本"], [""] * 7 + ["照片"]]
         merged += [f"{column}{first}:{column}{first + 2}" for column in "ABCDEFG"]
-    assert read_list(as_workbook(table, *merged), ()).items == read_list(as_csv(records), ()).items
+    assert imported(as_workbook(table, *merged)) == imported(as_csv(records))
 
 
 @pytest.mark.parametrize(
@@ -237,24 +240,24 @@ def test_an_item_may_have_several_rows_of_another_column():
 def test_codes_and_kinds_are_normalized(written):
     records = [row | {"kind": "licence"} for row in rows(1)]
     code = {"item_code": f"\u200b{records[0]['item_code'].replace('-', '－')}"}
-    assert read_list(as_csv([records[0] | written | code]), ()).items == read_list(as_csv(records), ()).items
+    assert imported(as_csv([records[0] | written | code])) == imported(as_csv(records))
 
 
 def test_excel_leaves_out_empty_cells_at_the_end_of_a_line():
     header = (*HEADER[:5], "kind", "main_item", "note")
     records = [row | {"main_item": "", "note": ""} for row in rows(20)]
     content = as_csv(records, header)
-    expected = read_list(content, ()).items
-    assert read_list(content.replace(b",,\r\n", b"\r\n"), ()).items == expected
-    assert read_list(content.replace(b",,\r\n", b",,, ,\r\n"), ()).items == expected, "other programs add empty cells"
+    expected = imported(content)
+    assert imported(content.replace(b",,\r\n", b"\r\n")) == expected
+    assert imported(content.replace(b",,\r\n", b",,, ,\r\n")) == expected, "other programs add empty cells"
 
 
-def test_second_sheet_with_data_is_an_error():
-    book = openpyxl.load_workbook(io.BytesIO(as_workbook(table_of(rows(3)))))
-    second = book.copy_worksheet(book.active)
-    assert "2 sheets" in errors_of(saved(book))[0][1]
-    second.delete_rows(2, 3)
-    assert len(read_list(saved(book), ()).items) == 3
+def test_every_sheet_with_a_list_is_read():
+    book = book_of(rows(3))
+    second = book.create_sheet("more")
+    for row in table_of(rows(5)[3:]):
+        second.append(row)
+    assert imported(saved(book)) == imported(as_csv(rows(5)))
 
 
 def book_of(records):
@@ -272,10 +275,10 @@ def test_cell_far_outside_the_list_needs_little_memory(coordinate, typed):
     book.active[coordinate] = typed
     book.active[coordinate].font = Font(bold=True)
     content = saved(book)
-    expected = read_list(as_csv(records), ()).items
+    expected = imported(as_csv(records))
     tracemalloc.start()
     try:
-        assert read_list(content, ()).items == expected
+        assert imported(content) == expected
         assert tracemalloc.get_traced_memory()[1] < 10_000_000
     finally:
         tracemalloc.stop()
@@ -288,13 +291,12 @@ def test_formatted_cells_and_hidden_sheets_are_no_list():
         for cell in row:
             cell.border = Border(bottom=Side("thin"))
     duplicate = book.copy_worksheet(book.active)
-    duplicate.sheet_state = "hidden"
+    duplicate.sheet_state, duplicate["A2"] = "hidden", "another-code"
     book.copy_worksheet(book.active).sheet_state = "veryHidden"
     book.create_sheet("notes", 0)["C9"] = "as of October"
-    assert read_list(saved(book), ()).items == read_list(as_csv(records), ()).items
+    assert imported(saved(book)) == imported(as_csv(records))
     book.active.sheet_state = duplicate.sheet_state = "visible"
-    book.active["A1"] = duplicate["A1"].value
-    assert "2 sheets" in errors_of(saved(book))[0][1]
+    assert len(imported(saved(book))) == 10
 
 
 @pytest.mark.parametrize("dimension", [b"", b'<dimension ref="A1"/>', b'<dimension ref="A1:XFD1048576"/>'])
@@ -307,7 +309,7 @@ def test_a_sheet_may_be_wrong_about_its_size(dimension):
     ):
         for name in before.namelist():
             after.writestr(name, re.sub(rb"<dimension [^>]*>", dimension, before.read(name)))
-    assert read_list(changed.getvalue(), ()).items == read_list(as_csv(records), ()).items
+    assert imported(changed.getvalue()) == imported(as_csv(records))
 
 
 def test_shared_strings_and_rich_text_are_read():
@@ -338,7 +340,7 @@ def test_shared_strings_and_rich_text_are_read():
     with zipfile.ZipFile(file, "w") as archive:
         for name, part in parts.items():
             archive.writestr(name, part)
-    assert read_list(file.getvalue(), ()).items == read_list(as_csv(records), ()).items
+    assert imported(file.getvalue()) == imported(as_csv(records))
 
 
 ODF = ("office", "table", "text", "style")
@@ -372,14 +374,14 @@ def test_libreoffice_workbook_is_read():
     blank = "<table:table-cell table:number-columns-repeated='16376'/>" + cell(" ")
     empty = "<table:table-row table:number-rows-repeated='900000'><table:table-cell/></table:table-row>"
     far = first + line(table_of(records)[1], blank) + "".join(others[1:]) + empty + line([], blank)
-    expected = read_list(as_csv(records), ()).items
+    expected = imported(as_csv(records))
     tracemalloc.start()
     try:
-        assert read_list(as_open_document(("no", first + others[0]), ("yes", far)), ()).items == expected
+        assert imported(as_open_document(("no", first + others[0].replace("512B", "999B")), ("yes", far))) == expected
         assert tracemalloc.get_traced_memory()[1] < 10_000_000
     finally:
         tracemalloc.stop()
-    assert "2 sheets" in errors_of(as_open_document(("yes", first + others[0]), ("yes", far)))[0][1]
+    assert imported(as_open_document(("yes", first + others[0]), ("yes", first + others[1]))) == expected[:2]
 
 
 def test_merged_cells_of_libreoffice():
@@ -400,7 +402,7 @@ def test_merged_cells_of_libreoffice():
     first = across.format(1, "table:number-rows-spanned='4'", "区民政局")
     lines = [line(table[0], first), *(line(row, covered.format(1)) for row in table[1:])]
     content = as_open_document(("yes", "".join([title, empty, line(header), *lines])))
-    assert read_list(content, ()).items == read_list(as_csv(records), ()).items
+    assert imported(content) == imported(as_csv(records))
 
 
 SHOWN = (
@@ -459,22 +461,22 @@ def test_totals_and_signatures_are_no_items(saved_as):
     records = rows(3)
     records[2] |= {"name": "负责人 变更"}
     below = [["合计", "3"], ["制表人：蒋丽"], ["", "", "广安区民政局（盖章）"], ["", "", "2026年10月8日"]]
-    read = read_list(saved_as([*table_of(records), *below]), ())
-    assert read.items == read_list(as_csv(records), ()).items
-    assert [line for line, _ in read.skipped] == [5, 6, 7, 8]
+    read = ListReader().read([("list", saved_as([*table_of(records), *below]))])
+    assert [each["name"] for each in read.sources] == [row["name"] for row in records]
+    assert [line.number for line, _ in read.report.skipped] == [5, 6, 7, 8]
 
 
 def test_an_item_that_was_stored_without_its_zeros_is_recognised():
     content = as_csv([rows(1)[0] | {"item_code": "000123"}])
-    (item,) = read_list(content, ()).items
-    assert read_list(content, (), {"123": (item["department"], item["region"])}).items == [item | {"code": "123"}]
-    assert read_list(content, (), {"123": ("another", item["region"])}).items == [item]
+    stored = imported(content)[0] | {"code": "123"}
+    assert imported(content, [stored]) == [stored]
+    assert imported(content, [stored | {"department": "another"}])[0]["code"] == "000123"
 
 
 def test_a_list_that_is_too_long_is_refused_before_any_row_is_checked(monkeypatch):
-    monkeypatch.setattr(item_lists, "MAX_ROWS", 3)
-    assert len(read_list(as_csv(rows(3)) + "合计,3".encode(), ()).items) == 3
-    monkeypatch.setattr(item_lists, "_errors_of", None)
+    monkeypatch.setattr(list_tables, "MAX_ROWS", 3)
+    assert len(imported(as_csv(rows(3)) + "合计,3".encode())) == 3
+    monkeypatch.setattr(ListReader, "_source", None)
     assert errors_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
 
 
@@ -515,7 +517,7 @@ def test_department_codes_are_stable():
 
 @pytest.mark.parametrize("written", ["养老机构设立许可（乾县）", "養老機構設立許可（乾縣）"])
 def test_a_name_gets_both_scripts_whichever_it_is_written_in(written):
-    item = read_list(as_csv([rows(1)[0] | {"name": written}]), ()).items[0]
+    item = imported(as_csv([rows(1)[0] | {"name": written}]))[0]
     assert item["name"]["zh-Hant"] == "養老機構設立許可（乾縣）"
     assert item["name"]["zh-Hans"].startswith("养老机构设立许可")
 
@@ -526,5 +528,5 @@ def test_text_is_converted_between_simplified_and_traditional():
 
 
 def test_characters_of_older_systems_get_their_own_code_points():
-    item = read_list(as_csv([rows(1)[0] | {"name": "\ue863村 设立许可"}]), ()).items[0]
+    item = imported(as_csv([rows(1)[0] | {"name": "\ue863村 设立许可"}]))[0]
     assert item["name"]["zh-Hans"] == "\u4dae村 设立许可"

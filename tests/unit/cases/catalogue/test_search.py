@@ -7,10 +7,9 @@ from hypothesis import strategies as st
 from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput
 from services.cases.catalogue import listing, yaml_loader
-from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.search import tokenizer
-from tests.support.factories.official_lists import as_csv, rows
+from tests.support.factories.official_lists import as_csv, imported, rows
 
 NAMES = (
     "失业保险金申领",
@@ -32,8 +31,8 @@ def row_of(name, number):
 
 
 def signposts(*names):
-    read = item_lists.read_list(as_csv([row_of(name, number) for number, name in enumerate(names)]), ())
-    return [ServiceItem(item | {"version": 1}) for item in read.items]
+    read = imported(as_csv([row_of(name, number) for number, name in enumerate(names)]))
+    return [ServiceItem(item | {"version": 1}) for item in read]
 
 
 HERE = len(yaml_loader.shipped().all())
@@ -151,7 +150,7 @@ def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
     listed = [
         row_of(name, number) | {"region": at} for number, (name, at) in enumerate(zip(names, regions, strict=True))
     ]
-    read = item_lists.read_list(as_csv(listed), ()).items
+    read = imported(as_csv(listed))
     catalogue = Catalogue(ServiceItem(item | {"version": 1}) for item in read)
     codes = [item["code"][:10] for item in listing.list_items(catalogue, "道路", ALL, None, None)["items"]]
     assert codes == ["511A000003", "511A000002", "511A000001", "511A000000"]

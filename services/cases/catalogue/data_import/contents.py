@@ -1,0 +1,188 @@
+"""Turns what a service guide says into the keys of a source. What cannot be read is a warning, never an error."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from decimal import Decimal
+from typing import Any, Final, TypeVar
+
+from chassis.util.spreadsheets.cells import folded, word
+from services.cases.catalogue.data_import.cell_texts import fingerprint, is_none, split_materials
+from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
+from services.cases.catalogue.data_import.guides import Guide, numbers_in
+from services.cases.catalogue.data_import.tables import Row
+from services.cases.catalogue.data_import.time_limits import read_limits
+from services.cases.catalogue.data_import.words import SEPARATORS, Words, meaning_of
+
+# the limits of `item-schema.yaml`
+_MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
+_AMOUNT: Final = re.compile(r"(?:¥|人民币)?([0-9]{1,9}(?:\.[0-9]{1,2})?)元?")
+_SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
+
+Entry = TypeVar("Entry")
+
+
+class GuideContents:
+    def __init__(self, guide: Guide, words: Words) -> None:
+        self._head, self._words, self._report = guide.head, words, words.report
+        self._rows = sorted(guide.rows, key=lambda row: (not row["order"], numbers_in(row["order"])))
+
+    def read(self) -> dict[str, Any]:
+        head = self._head
+        audiences = self._words.read_all(head, "audience")
+        limits, note = read_limits(head, self._words)
+        fee, fee_text = self._fee()
+        guide = {column: self._cell(column) for column in ("conditions", "place", "hours", "phone", "complaints")}
+        guide |= {"fee": self._text("fee", fee_text), "time_limits": self._text("promised_note", note)}
+        keywords = dict.fromkeys(each[:_MAX_KEYWORD] for each in SEPARATORS.split(head["keywords"]) if each)
+        # without a theme, an item gets that of its department, which says more than "others"
+        themes = [each for each in self._words.read_all(head, "themes") if each != "others"]
+        contents = _filled(
+            audience=audiences[0] if len(audiences) == 1 else "any",
+            keywords=self._first("keywords", list(keywords)),
+            themes=self._first("themes", themes, _MAX_THEMES),
+            legal_basis=self._cell("legal_basis"),
+            guide=_filled(**guide),
+            documents=self._documents(),
+            result=_filled(name=self._cell("result")),
+            questions=self._questions(),
+        )
+        return limits | ({} if fee is None else {"fee": fee}) | contents
+
+    def _cell(self, column: str) -> str:
+        """Return a text without the heading that some portals repeat in it."""
+        text = re.sub(f"^{headings_of(column)[0]}[:：] ?", "", self._head[column])
+        return "" if is_none(text) else self._text(column, text)
+
+    def _text(self, column: str, text: str) -> str:
+        if len(text) > _MAX_TEXT:
+            self._report.warn(
+                self._head.line,
+                "{column} is cut off after {count:,} characters",
+                column=label_of(column),
+                count=_MAX_TEXT,
+            )
+            text = text[: _MAX_TEXT - 1] + "…"
+        return text
+
+    def _first(self, column: str, entries: list[Entry], count: int = _MAX_ENTRIES) -> list[Entry]:
+        if len(entries) > count:
+            self._report.warn(
+                self._head.line,
+                "{column}: only the first {count} of a service are read",
+                column=label_of(column),
+                count=count,
+            )
+        return entries[:count]
+
+    def _fee(self) -> tuple[int | str | None, str]:
+        """Return the amount if it is certain, or else what the guide says about the fee."""
+        head = self._head
+        fees = list(dict.fromkeys((row["fee_name"], row["fee"]) for row in self._rows if row["fee_name"] or row["fee"]))
+        is_text = len(head["is_fee"]) > 2 and not meaning_of("is_fee", head["is_fee"])
+        charge = None if is_text else self._words.read(head, "is_fee")
+        fees += [("", head["is_fee"])] if is_text else []
+        if not fees:
+            return 0 if charge == "free" else None, "收费，金额请咨询办理部门。" if charge == "charged" else ""
+        written = fees[0][1]
+        found = _AMOUNT.fullmatch("0" if meaning_of("is_fee", written) == "free" else word(written))
+        if found and len(fees) == 1:
+            amount = Decimal(found[1])
+            if charge != ("free" if amount else "charged"):
+                self._report.note_reading(head.line, "fee", written, f"¥{amount:.2f}")
+                return f"{amount:.2f}" if amount else 0, ""
+            self._report.warn(head.line, "is_fee and fee contradict each other, so the fee is unknown")
+            return None, ""
+        return None, "\n".join("：".join(filter(None, fee)) for fee in fees)
+
+    def _questions(self) -> dict[str, Any]:
+        questions = {}
+        for row in self._rows:
+            pairs = [(row["question"], row["answer"])]
+            if not row["answer"]:
+                parts = re.split(r"(?:问题?|Q)\d*[:：]", row["question"])
+                pairs = [
+                    (each[0], "".join(each[1:]))
+                    for part in parts
+                    if (each := re.split(r"(?:[解回]?答案?|A)\d*[:：]", part))
+                ]
+            for question, answer in pairs:
+                if question.strip() and answer.strip():
+                    questions[folded(question)[:_MAX_TEXT]] = self._text("answer", answer.strip())
+                elif question.strip() or answer:
+                    self._report.warn(row.line, "a question or an answer stands alone, and is not read")
+        return dict(self._first("question", list(questions.items())))
+
+    def _documents(self) -> dict[str, Any]:
+        """Return the materials by codes that depend on their names alone, so that an inserted row moves no file of a
+        draft to another document."""
+        names: dict[str, str] = {}
+        rows: dict[str, list[Row]] = defaultdict(list)
+        listed = [row for row in self._rows if row["material"]]
+        is_only_cell = len({(row["situation"], row["material"]) for row in listed}) == len(
+            {row["situation"] for row in listed}
+        )
+        for row in listed:
+            parts = split_materials(row["material"], is_only_cell=is_only_cell)
+            if len(parts) > 1:
+                self._report.note_reading(row.line, "material", row["material"], " | ".join(parts))
+            for name in parts:
+                code = f"m-{fingerprint(re.sub('[《》]', '', name))}"
+                names.setdefault(code, name)
+                rows[code].append(row)
+        situations = {row["situation"] for row in self._rows} - {""}
+        documents = {code: self._document(name, rows[code], situations) for code, name in names.items()}
+        if len(documents) <= _MAX_ENTRIES:
+            return documents
+        self._report.warn(
+            self._head.line, "more than {count} materials: the last ones share one upload", count=_MAX_ENTRIES
+        )
+        rest = sorted(documents, key=lambda code: "optional" in documents[code])[_MAX_ENTRIES - 1 :]
+        is_optional = all("optional" in documents[code] for code in rest)
+        hint = self._text("material", "；".join(names[code] for code in rest))
+        others = _filled(name="其余材料", optional=is_optional, hint=hint)
+        return {code: each for code, each in documents.items() if code not in rest} | {"further-materials": others}
+
+    def _document(self, name: str, rows: list[Row], situations: set[str]) -> dict[str, Any]:
+        needs = [self._necessity(row) for row in rows]
+        needed_in = dict.fromkeys(row["situation"] for row, need in zip(rows, needs, strict=True) if need != "optional")
+        is_required = "" in needed_in or (bool(needed_in) and needed_in.keys() == situations)
+        only_in = [] if is_required else [*needed_in, *(row["needed_if"] for row in rows)]
+        if not needed_in and {row["situation"] for row in rows} < situations:
+            only_in += [row["situation"] for row in rows]
+        named = "；".join(
+            dict.fromkeys(_SITUATION_NUMBER.sub("", folded(each)).rstrip("。；") for each in only_in if each)
+        )
+        hints = [f"适用情形：{named}。"] if named else []
+        if named:
+            self._report.note_reading(
+                rows[0].line,
+                "situation",
+                "…",
+                self._report.text("an optional material whose hint names its situations"),
+            )
+        for row in rows:
+            # the codes of this column mean something else in each system, so only words are read
+            if re.search("原件|复印件", word(row["original"])):
+                hints.append(row["original"])
+            elif row["original"]:
+                self._report.note_reading(row.line, "original", row["original"], self._report.text("ignored"))
+            hints.append(row["material_hint"])
+        return _filled(
+            name=self._text("material", name),
+            optional=not is_required,
+            may_follow=is_required and "required" not in needs,
+            hint=self._text("material_hint", "\n".join(dict.fromkeys(filter(None, hints)))),
+        )
+
+    def _necessity(self, row: Row) -> str:
+        need = self._words.read(row, "necessity") or self._words.read(row, "is_required")
+        if not need:
+            need = "optional" if row["needed_if"] else "required"
+            self._report.note_reading(row.line, "necessity", row["necessity"], labels("necessity")[need])
+        return "may-follow" if self._words.read(row, "may_follow") == "yes" and need == "required" else need
+
+
+def _filled(**values: object) -> dict[str, Any]:
+    return {key: value for key, value in values.items() if value}

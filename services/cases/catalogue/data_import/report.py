@@ -1,0 +1,68 @@
+"""What an import has to tell its operator: errors, warnings, skipped rows, and how columns and words were read."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+
+class Line(NamedTuple):
+    """A line of a file or sheet. Number 0 stands for the whole of it."""
+
+    table: str
+    number: int
+
+    def __str__(self) -> str:
+        return f"{self.table}:{self.number}"
+
+
+class BrokenList(ValueError):
+    """The list has errors, so nothing was imported."""
+
+    def __init__(self, errors: list[tuple[Line, str]]) -> None:
+        super().__init__(len(errors))
+        self.errors = errors
+
+
+class Heading(NamedTuple):
+    """A column of a table, ours that it is read as (None if it is ignored), and the number of its cells with a text."""
+
+    text: str
+    column: str | None
+    filled: int
+
+
+@dataclass(slots=True)
+class Report:
+    """Messages are English templates, which `translate` turns into the operator's language.
+
+    `readings` has the lines of each column, written word and meaning.
+    """
+
+    translate: Callable[[str], str] = str
+    errors: list[tuple[Line, str]] = field(default_factory=list)
+    skipped: list[tuple[Line, str]] = field(default_factory=list)
+    warnings: dict[str, set[Line]] = field(default_factory=lambda: defaultdict(set))
+    headings: dict[str, list[Heading]] = field(default_factory=dict)
+    readings: dict[tuple[str, str, str], set[Line]] = field(default_factory=lambda: defaultdict(set))
+
+    def text(self, template: str, **values: object) -> str:
+        return self.translate(template).format(**values)
+
+    def error(self, line: Line, template: str, **values: object) -> None:
+        self.errors.append((line, self.text(template, **values)))
+
+    def skip(self, line: Line, template: str, **values: object) -> None:
+        self.skipped.append((line, self.text(template, **values)))
+
+    def warn(self, line: Line, template: str, **values: object) -> None:
+        self.warnings[self.text(template, **values)].add(line)
+
+    def note_reading(self, line: Line, column: str, written: str, meaning: str) -> None:
+        self.readings[column, written, meaning].add(line)
+
+    def require_no_errors(self) -> None:
+        if self.errors:
+            raise BrokenList(sorted(self.errors, key=lambda error: error[0]))

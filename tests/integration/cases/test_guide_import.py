@@ -1,0 +1,107 @@
+"""`onehall catalogue import` with service guides: the dry run, a second import, and one that is killed."""
+
+import os
+import subprocess
+import sys
+import uuid
+from datetime import UTC, datetime
+
+import pytest
+from sqlalchemy import text
+
+from services.cases.catalogue import cache, store
+from services.cases.catalogue.source import publishing
+from tests.support.factories.official_lists import as_csv, imported
+from tests.support.servers.command_line import call_command
+from tests.support.servers.processes import wait_until
+
+
+@pytest.fixture
+def environment(cases_database):
+    cache.published(cases_database)
+    return {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": cases_database.url}
+
+
+@pytest.fixture
+def run(environment, tmp_path):
+    def run(records, *options, **variables):
+        path = tmp_path / "guides.csv"
+        path.write_bytes(as_csv(records, tuple(records[0])))
+        code, printed, notes = call_command(environment | variables, "catalogue", "import", str(path), *options)
+        assert code == 0, notes
+        return printed, notes
+
+    return run
+
+
+def guides(count):
+    own = uuid.uuid4().hex[:9]
+    shared = {
+        "实施主体": "区犬管办",
+        "区划": "广安区",
+        "承诺时限": "3工作日",
+        "法定时限": "20工作日",
+        "材料名称": "照片",
+        "星级": "4",
+    }
+    return [{"实施编码": f"{own}-{number}", "事项名称": f"养犬登记{own}{number}"} | shared for number in range(count)]
+
+
+def versions(database):
+    with database.transaction() as session:
+        return store.load_published_versions(session)
+
+
+def test_a_dry_run_shows_the_readings_and_saves_nothing(cases_database, run):
+    before = versions(cases_database)
+    printed = " ".join(run(guides(2), "--dry-run", "--set", "服务对象=个人", LC_ALL="zh_CN.UTF-8")[0].split())
+    for reading in (
+        "2 星级 → 已忽略",
+        "2 广安区 → 511602",
+        "2 3工作日 → 3个工作日",
+        "2 个人 → 自然人",
+        "新部门 区犬管办",
+        "2 new",
+    ):
+        assert reading in printed
+    assert versions(cases_database) == before
+
+
+def test_a_second_import_changes_only_what_differs(cases_database, run):
+    same, longer, unlimited = records = guides(3)
+    codes = [row["实施编码"] for row in records]
+    notes = run(records)[1]
+    assert "ignored columns: 星级" in notes
+    assert "open 3 services for filing: `onehall catalogue open" in notes
+    plan = publishing.plan_opening(cases_database, codes, online=True)
+    with cases_database.transaction() as session:
+        publishing.apply(session, plan, datetime.now(UTC))
+    before = cache.published(cases_database).get(codes[1]).description["documents"]
+
+    printed, _ = run([same, longer | {"材料名称": "申请表"}, longer, unlimited | {"法定时限": "无"}])
+
+    assert printed.startswith("guides.csv:5: skipped: it was opened")
+    assert "0 new, 1 changed, 1 unchanged" in printed
+    items = list(map(cache.published(cases_database).get, codes))
+    assert [(item.version, item.is_online) for item in items] == [(2, True), (3, True), (2, True)]
+    assert items[1].description["documents"][1:] == before
+
+
+@pytest.mark.long
+def test_an_import_that_is_killed_and_repeated_gives_the_same_catalogue(cases_database, environment, run, tmp_path):
+    records, path, before = guides(300), tmp_path / "killed.csv", versions(cases_database)
+    path.write_bytes(as_csv(records, tuple(records[0])))
+    waiting = text("SELECT count(*) FROM pg_locks WHERE relation = 'catalogue_revision'::regclass AND NOT granted")
+    with cases_database.transaction() as session:
+        # the import writes all its items, and then waits here before it can commit
+        session.execute(text("LOCK catalogue_revision IN SHARE MODE"))
+        command = [sys.executable, "-m", "cli", "catalogue", "import", str(path)]
+        with subprocess.Popen(command, env=os.environ | environment) as process:
+            try:
+                wait_until("the import has written its items", lambda: session.execute(waiting).scalar())
+            finally:
+                process.kill()
+    assert versions(cases_database) == before
+    assert run(records)[0].startswith("300 new")
+    catalogue = cache.published(cases_database)
+    assert [catalogue.get(row["实施编码"]).description for row in records] == imported(path.read_bytes())

@@ -1,0 +1,304 @@
+"""Service guides in the shapes in which provinces export them, and the sources that they become."""
+
+import ast
+import csv
+import io
+import re
+
+import openpyxl
+import pytest
+
+from cli.common import i18n
+from contracts.city import empty_directory
+from services.cases.catalogue.data_import.columns import read_mapping
+from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import.report import BrokenList, Report
+from services.cases.catalogue.source.compiler import compile_source
+from services.cases.catalogue.validation import item_rules
+from tests.support.factories.official_lists import as_csv, as_workbook, saved
+from tests.support.repository import ROOT
+
+DOG = {"事项名称": "养犬登记", "实施主体": "区公安分局", "行政区划代码": "511602"}
+
+
+def text_of(table):
+    file = io.StringIO()
+    csv.writer(file).writerows(table)
+    return file.getvalue().encode()
+
+
+def listed(*changes):
+    """Return a list with a row for each of these changes to one service."""
+    records = [DOG | each for each in changes]
+    return as_csv(records, tuple(dict.fromkeys(name for row in records for name in row)))
+
+
+def read(*contents, published=(), columns=None, directory=None, **always):
+    report = Report()
+    files = [(f"list{number}", content) for number, content in enumerate(contents)]
+    return ListReader(read_mapping(columns, always, report), report, directory).read(files, published)
+
+
+def source_of(*changes, **options):
+    (source,) = read(listed(*changes), **options).sources
+    return source
+
+
+def documents_of(source):
+    return list(source.get("documents", {}).values())
+
+
+def published(content, before=()):
+    return [compile_source(each, online=False)[0] for each in read(content, published=before).sources]
+
+
+def test_a_guide_becomes_a_source_that_can_be_opened():
+    guide = {
+        "服务对象": "自然人", "法定办结时限": "20(工作日)", "承诺办结时限": "3个工作日", "设定依据": "《养犬管理条例》",
+        "受理条件": "<p>有固定住所</p><p>犬龄&amp;gt;3个月</p>", "收费标准": "20元", "审批结果名称": "养犬登记证",
+        "办理地点": "办理地点：人民路1号", "办理时间": "9:00-17:00", "咨询电话": "0826-12345", "监督投诉方式": "无",
+        "日常用语": "狗证，犬证", "主题分类": "证件办理,社会保障（社会保险、社会救助）,其他",
+        "常见问题": "问：要带狗吗？答：不用。",
+    }  # fmt: skip
+    materials = (("（一）身份证；", "必要"), ("2.免疫证明", "容缺后补"), ("犬只照片", "非必要"), ("《身份证》", "必要"))
+    source = source_of(*(guide | {"材料名称": name, "材料必要性": need} for name, need in materials))
+    assert documents_of(source) == [
+        {"name": "身份证"},
+        {"name": "免疫证明", "may_follow": True},
+        {"name": "犬只照片", "optional": True},
+    ]
+    expected = {
+        "audience": "individual", "promised_days": 3, "statutory_days": 20, "day_unit": "working", "fee": "20.00",
+        "legal_basis": "《养犬管理条例》", "result": {"name": "养犬登记证"}, "keywords": ["狗证", "犬证"],
+        "themes": ["registration", "benefits"], "questions": {"要带狗吗？": "不用。"},
+        "guide": {
+            "conditions": "有固定住所\n犬龄>3个月", "place": "人民路1号", "hours": "9:00-17:00", "phone": "0826-12345",
+        },
+    }  # fmt: skip
+    assert {key: source[key] for key in expected} == expected
+    assert item_rules.errors_of(compile_source(source, online=True)[0]) == []
+
+
+@pytest.mark.parametrize(
+    ("cell", "names"),
+    [
+        *((none, []) for none in ("无", "/", "无需材料", "NULL", "非依申请事项，无需提供申请材料")),
+        ("无犯罪记录证明", ["无犯罪记录证明"]),
+        ("1.5寸照片", ["1.5寸照片"]),
+        ("1.申请表；2.证明：(1)房产证 (2)合同\n3.2寸照片", ["申请表", "证明：(1)房产证 (2)合同", "2寸照片"]),
+        ("申请表；身份证（原件；复印件）\n照片", ["申请表", "身份证（原件；复印件）", "照片"]),
+    ],
+)
+def test_materials_in_one_cell(cell, names):
+    assert [each["name"] for each in documents_of(source_of({"申请材料": cell}))] == names
+
+
+def test_no_material_is_lost_beyond_the_limit():
+    documents = documents_of(source_of(*({"材料名称": f"图纸{number}"} for number in range(52))))
+    assert documents[49:] == [{"name": "其余材料", "hint": "图纸49；图纸50；图纸51"}]
+
+
+BY_SITUATION = [{"name": "申请表"}, {"name": "免疫证明", "optional": True, "hint": "适用情形：新办。"}]
+
+
+@pytest.mark.parametrize("save", [text_of, lambda table: as_workbook(table, "A2:A4", "B2:B4", "C2:C3")])
+def test_merged_cells_with_situations(save):
+    table = [
+        ["事项名称", "主管部门", "情形简称", "关联材料名称"],
+        ["养犬登记", "省公安厅", "情形1：新办", "申请表"],
+        ["", "", "", "免疫证明。"],
+        ["", "", "情形2：补办", "申请表"],
+    ]
+    (source,) = read(save(table), region="吉林省").sources
+    assert (source["region"], documents_of(source)) == ("220000", BY_SITUATION)
+
+
+def test_a_header_of_two_rows():
+    table = [
+        [*DOG, "办结时限", "", "申请材料", ""],
+        ["", "", "", "法定", "承诺", "名称", "必要性"],
+        [*DOG.values(), 20, 5, "照片", "非必要"],
+    ]
+    for content in (as_workbook(table, "A1:A2", "B1:B2", "C1:C2", "D1:E1", "F1:G1"), text_of(table)):
+        (source,) = read(content, 时限单位="工作日").sources
+        assert (source["statutory_days"], source["promised_days"]) == (20, 5)
+        assert documents_of(source) == [{"name": "照片", "optional": True}]
+
+
+JOINED = """
+ROWGUID,TASK_GUID,MATERIAL_NAME,IS_NEED,BY_LAW,ORDER_NUM
+m1,b,免疫证明,1,防疫法,10
+m2,b,申请表,1,,2
+m3,a,旧表,1,,1
+m4,x,照片,1,,1
+
+row_guid,task_code,task_name,task_type,task_state,task_version,dept_name,server_type,promise_day,promise_type,by_law
+b,T1,养犬登记,01,1,10,公安局,2^3,5,2,条例
+a,T1,犬只登记,01,1,9,公安局,1,9,1,条例
+c,T2,犬只年检,01,3,1,公安局,1,1,1,条例
+d,T3,违规养犬处罚,02,1,1,公安局,1,1,1,条例
+
+task_code,result_name,user_topic_type
+T1,养犬证,090
+
+task_guid,fee_name,fee_stand
+b,管理费,每年300元
+
+task_guid,question,answer
+b,要带狗吗？,不用。
+
+row_guid,task_guid,condition_name
+s1,b,新办
+s2,b,补办
+
+condition_guid,material_guid
+s1,m1
+"""
+
+
+def test_the_standards_tables_are_joined_as_sheets_or_files():
+    tables = [[line.split(",") for line in table.split()] for table in JOINED.split("\n\n")]
+    book = openpyxl.Workbook()
+    for table in tables:
+        sheet = book.create_sheet()
+        for row in table:
+            sheet.append(row)
+    files = read(*map(text_of, tables), region="511602")
+    (source,) = files.sources
+    assert read(saved(book), region="511602").sources == [source]
+    assert documents_of(source) == BY_SITUATION
+    expected = {
+        "code": "T1", "name": "养犬登记", "kind": "licence", "audience": "organisation", "day_unit": "calendar",
+        "legal_basis": "条例", "result": {"name": "养犬证"}, "themes": ["registration"],
+        "guide": {"fee": "管理费：每年300元"}, "questions": {"要带狗吗？": "不用。"},
+    }  # fmt: skip
+    assert {key: source[key] for key in expected} == expected
+    assert sorted(str(line) for line, _ in files.report.skipped) == ["list0:5", "list1:3", "list1:4", "list1:5"]
+
+
+@pytest.mark.parametrize(
+    ("promised", "statutory", "expected", "warning"),
+    [
+        ("十五个工作日内", "２０ 工作日", (15, 20, "working"), ""),
+        ("即办", "30天", (0, 30, "calendar"), ""),
+        ("无", "无", (None, None, None), ""),
+        ("5", "20", (None, None, None), "has no unit"),
+        ("5工作日", "3个月", (5, None, "working"), "not understood"),
+        ("30工作日", "20工作日", (30, None, "working"), "may end after"),
+        ("7(工作日)", "30(自然日)", (7, 14, "working"), "different units"),
+        ("7(自然日)", "30(工作日)", (7, 30, "calendar"), "different units"),
+    ],
+)
+def test_a_time_limit_is_never_invented_or_extended(promised, statutory, expected, warning):
+    found = read(listed({"承诺时限": promised, "法定时限": statutory}))
+    assert tuple(map(found.sources[0].get, ("promised_days", "statutory_days", "day_unit"))) == expected
+    assert warning in "".join(found.report.warnings) if warning else not found.report.warnings
+
+
+def test_set_supplies_only_what_is_missing():
+    source = source_of(
+        {"承诺时限（自然日）": "5", "法定时限": "无"}, promised_days="9", 法定办结时限="20自然日", day_unit="工作日"
+    )
+    assert (source["promised_days"], source["statutory_days"], source["day_unit"]) == (5, 20, "calendar")
+
+
+@pytest.mark.parametrize(
+    ("is_fee", "fee", "amount"),
+    [("否", "无", 0), ("", "无", None), ("是", "", None), ("是", "0", None), ("1", "5", "5.00")],
+)
+def test_an_unknown_fee_is_not_free(is_fee, fee, amount):
+    assert source_of({"是否收费": is_fee, "收费标准": fee}).get("fee") == amount
+
+
+def test_ambiguous_codes_are_explained_in_a_file(tmp_path):
+    content, columns = (
+        listed({"要件": "申请表", "is_need": "0"}, {"要件": "照片", "is_need": "1"}),
+        tmp_path / "columns.yaml",
+    )
+    report = read(content).report
+    assert [each.text for each in report.headings["list0"] if not each.column] == ["要件"]
+    assert "necessity 0" in "".join(report.warnings)
+    columns.write_text("columns: {要件: 材料名称}\nvalues: {necessity: {0: 必要, 1: 非必要}}")
+    assert documents_of(read(content, columns=columns).sources[0]) == [
+        {"name": "申请表"},
+        {"name": "照片", "optional": True},
+    ]
+
+
+@pytest.mark.parametrize("written", ["", "[", "colums: {a: name}", "columns: {a: nmae}", "values: {kind: other}"])
+def test_a_wrong_columns_file_is_refused(tmp_path, written):
+    (tmp_path / "columns.yaml").write_text(written)
+    with pytest.raises(BrokenList):
+        read(listed({}), columns=tmp_path / "columns.yaml")
+
+
+@pytest.mark.parametrize(("other", "kind"), [("10", "public-service"), ("21", "other")])
+def test_kind_20_depends_on_the_other_codes(other, kind):
+    assert read(listed({"事项类型": "20"}, {"事项类型": other, "事项名称": "查询"})).sources[0]["kind"] == kind
+
+
+def test_regions_may_be_names():
+    assert source_of({"行政区划代码": "长春市朝阳区"})["region"] == "220104"
+    assert source_of({"行政区划代码": "朝阳区", "上级区划名称": "北京市"})["region"] == "110105"
+    directory = empty_directory() | {"regions": [{"code": "220104", "name": {"zh-Hans": "朝阳区"}}]}
+    assert source_of({"行政区划代码": "朝阳区"}, directory=directory)["region"] == "220104"
+    with pytest.raises(BrokenList) as refusal:
+        source_of({"行政区划代码": "朝阳区"})
+    assert "110105, 220104" in refusal.value.errors[0][1]
+
+
+def test_the_name_none_means_the_main_item():
+    assert source_of({"事项名称": "无", "主项名称": "犬类管理"})["name"] == "犬类管理"
+
+
+def test_codes_of_items_and_materials_do_not_depend_on_their_rows():
+    before = source_of({"材料名称": "1.照片(彩色)"})
+    after = read(listed({"事项名称": "犬只年检"}, {"材料名称": "1.申请表"}, {"材料名称": "2.照片（彩色）"})).sources[1]
+    assert (after["code"], list(after["documents"])[1:]) == (before["code"], list(before["documents"]))
+
+
+def test_an_item_keeps_its_code_when_its_variants_are_read():
+    variants = [
+        {"实施编码": "T1", "业务办理项编码": f"T10{number}", "业务办理项名称": name}
+        for number, name in enumerate(("新办", "补办"))
+    ]
+    after = published(listed(*variants), published(listed({"实施编码": "T1"})))
+    assert [each["code"] for each in after] == ["T1", "T101"]
+    assert published(listed(*reversed(variants)), after) == after[::-1]
+
+
+@pytest.mark.parametrize(("first", "second"), [("", "T1"), ("T1", "")])
+def test_an_item_keeps_its_code_if_only_one_list_has_codes(first, second):
+    before = published(listed({"实施编码": first}))
+    assert published(listed({"实施编码": second}), before)[0]["code"] == before[0]["code"]
+
+
+def test_equal_names_are_one_service_only_across_districts():
+    rows = [
+        {"行政区划代码": region, "实施主体": office}
+        for region in ("511602", "511603")
+        for office in ("区公安分局", "区民政局")
+    ]
+    one_by_one = []
+    for row in rows:
+        one_by_one += published(listed(row), one_by_one)
+    for items in (published(listed(*rows)), one_by_one):
+        services = [each["service"] for each in items]
+        assert services[0] == services[2] != services[1] == services[3]
+        assert published(listed(*rows), items) == items
+    assert len({each["service"] for each in published(listed({"实施编码": "T1"}, {"实施编码": "T2"}))}) == 2
+
+
+def test_every_message_is_translated_with_its_values():
+    files = [*ROOT.glob("services/cases/catalogue/data_import/*.py"), *ROOT.glob("cli/commands/catalogue_import*.py")]
+    messages = {
+        argument.value
+        for file in files
+        for node in ast.walk(ast.parse(file.read_text()))
+        if isinstance(node, ast.Call) and re.search(r"\b(text|error|skip|warn|_say)$", ast.unparse(node.func))
+        for argument in node.args
+        if isinstance(argument, ast.Constant)
+    }
+    chinese, values = i18n.catalogue("zh-Hans", "catalogue_import"), re.compile("{.*?}").findall
+    assert messages == chinese.keys()
+    assert [each for each in messages if sorted(values(each)) != sorted(values(chinese[each]))] == []
