@@ -32,6 +32,7 @@ from bench import (
     filing_cost,
     large_database,
     logins,
+    many_guides,
     notifications,
     peak_hour,
     rating_statistics,
@@ -66,6 +67,7 @@ def main() -> None:
         "--cases", type=int, default=large_database.MANY, help="how many cases `scale` has (%(default)s)"
     )
     parser.add_argument("--only", choices=MEASURES, help="measure only this in `released`")
+    parser.add_argument("--guides", type=Path, help="the list that `guides` imports, instead of a generated one")
     arguments = parser.parse_args()
     parts = arguments.parts or [name for name in PARTS if name not in ON_REQUEST]
     if unknown := set(parts) - set(PARTS):
@@ -74,7 +76,10 @@ def main() -> None:
         parser.error("at least one round is needed")
     if arguments.cases < large_database.FEW:
         parser.error(f"at least {large_database.FEW} cases are needed")
+    if arguments.guides and not arguments.guides.is_file():
+        parser.error(f"no such file: {arguments.guides}")
     reports = PARTS | {
+        "guides": partial(report_guides, guides=arguments.guides),
         "scale": partial(report_scale, cases=arguments.cases),
         "released": partial(report_released, port=PORT, rounds=arguments.rounds, only=arguments.only),
     }
@@ -132,6 +137,11 @@ def report_platform(table: Table, state: Path) -> None:
 
 def report_scale(table: Table, state: Path, cases: int = large_database.MANY) -> None:
     table.fill(f"{cases:,} cases", 3600, lambda: scale_results(state, cases))
+
+
+def report_guides(table: Table, state: Path, guides: Path | None = None) -> None:
+    with fresh(state / "bench", PORT) as demo, fresh(state / "bench-guides", PORT + 100) as city:
+        table.fill("service guides", 1800, lambda: many_guides.measure(demo, city, guides))
 
 
 def report_ratings(table: Table, state: Path) -> None:
@@ -347,6 +357,7 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "start": report_start,
     "platform": report_platform,
     "scale": report_scale,
+    "guides": report_guides,
     "ratings": report_ratings,
     "cost": report_cost,
     "size": report_size,

@@ -101,10 +101,13 @@ def _imported() -> list[dict[str, Any]]:
 
 
 def _queries() -> Iterator[str]:
+    return queries([each["name"]["zh-Hans"] for each in _imported()])
+
+
+def queries(names: list[str]) -> Iterator[str]:
     """Yield queries as people type them: parts of the items' names in both scripts, in pinyin, as initials or with a
     typo, and everyday words."""
     chosen = random.Random(1)
-    names = [each["name"]["zh-Hans"] for each in _imported()]
     words = (
         "居住证",
         "上户口",

@@ -1,0 +1,199 @@
+"""Compares the demo with a demo that has also imported and opened thousands of service guides.
+
+Both platforms run side by side and take turns, so that other load on the machine slows them alike. Requests and starts
+are compared by CPU time, which such load changes least.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import re
+import resource
+import statistics
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+from functools import partial
+from itertools import cycle
+from pathlib import Path
+from urllib.parse import urlencode
+
+import httpx2
+import psutil  # type: ignore[import-untyped]
+from sqlalchemy import text
+
+from bench import catalogue_search, citizen_pages
+from bench.filing_cost import cpu_by_process
+from bench.support import guide_list
+from bench.support.filings import filing, prepare
+from bench.support.http_load import Request, send
+from bench.support.results_table import Result
+from chassis.db.database import Database
+from onehall.local.platform import Platform
+from services.cases.catalogue import store
+from services.cases.catalogue.source import publishing
+from tests.support.servers.processes import wait_until
+
+ROUNDS, REQUESTS = 10, 25
+_TIMEOUT = 600
+_CLIENT = httpx2.Client(timeout=_TIMEOUT, headers={"Connection": "close"})
+_SERVING = re.compile(r"(gateway|cases)(-\d+)?|database, for cases")
+
+_GUIDES = "published_items JOIN item_versions USING (code, version) WHERE published_at >= :since"
+_LIST = text(
+    f"SELECT code, content #>> '{{name,zh-Hans}}' AS name, content -> 'documents' -> 0 IS NOT NULL AS has_documents"  # noqa: S608
+    f" FROM {_GUIDES} ORDER BY code"
+)
+# five more imports would take five times as long, and end in the same rows
+_COPY = text(
+    f"""
+    WITH added AS (
+        INSERT INTO item_versions (code, version, origin, content, digest, published_at)
+        SELECT code || n, version, origin, content - 'official_code' || jsonb_build_object(
+            'code', code || n, 'region', '5117' || n || substr(content ->> 'region', 4, 1), 'promised_days', n,
+            'guide', coalesce(content -> 'guide', '{{}}') || jsonb_build_object(
+                'place', jsonb_build_object('zh-Hans', concat(n, content #>> '{{guide,place,zh-Hans}}')))
+        ), digest, published_at FROM generate_series(1, 5) AS n, {_GUIDES}
+        RETURNING code, version
+    )
+    INSERT INTO published_items (code, version) SELECT code, version FROM added
+    """  # noqa: S608
+)
+
+
+def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Result]:
+    """Both platforms must be new. `city` gets the list `guides`, or a generated one."""
+    for platform in (demo, city):
+        platform.up()
+    if guides is None:
+        guides = city.state.folder / "guides.csv"
+        guides.write_bytes(guide_list.generate())
+    database = Database(city.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
+    _wait_for_catalogue(city, database)
+    since = {"since": datetime.now(UTC)}
+
+    command = [sys.executable, "-m", "cli", "catalogue", "import", str(guides)]
+    run = partial(subprocess.run, command, env=os.environ | city.environment, stdout=subprocess.DEVNULL, check=True)
+    yield from _beside_filings("import", run, demo, city, database)
+    with database.transaction() as session:
+        rows = session.execute(_LIST, since).all()
+    codes = [row.code for row in rows if row.has_documents]
+    name = f"opening {len(codes):,} of {len(rows):,} guides"
+    yield from _beside_filings(name, partial(_open, database, codes), demo, city, database)
+
+    yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
+    yield Result("memory of cases, more than the demo's", f"{_memory(city) - _memory(demo):.0f} MB", "80 MB")
+    yield _ratio("start up to the first search", _start(city), _start(demo), "s", "1.30")
+    baseline = _memory(demo)
+    demo.down()
+
+    with database.transaction() as session:
+        session.execute(_COPY, since)
+        store.increment_revision(session)
+    _wait_for_catalogue(city, database)
+    yield Result("memory of cases with six districts, more", f"{_memory(city) - baseline:.0f} MB", "150 MB")
+
+
+def _open(database: Database, codes: Sequence[str]) -> None:
+    """Do what `onehall catalogue open --all` does, without needing an officer for each department."""
+    plan = publishing.plan_opening(database, codes, online=True)
+    with database.transaction() as session:
+        publishing.apply(session, plan, datetime.now(UTC))
+
+
+def _beside_filings(
+    name: str, change: Callable[[], object], demo: Platform, city: Platform, database: Database
+) -> Iterator[Result]:
+    """Time a change until people find it, and file cases on both platforms meanwhile."""
+
+    def work() -> None:
+        change()
+        _wait_for_catalogue(city, database)
+
+    filings = {platform: partial(filing, *prepare(platform)) for platform in (demo, city)}
+    slowest = dict.fromkeys(filings, 0.0)
+    for platform, make in filings.items():
+        _send(platform, make, 1)
+    begun, used = time.monotonic(), _own_cpu()
+    with ThreadPoolExecutor(1) as pool:
+        done = pool.submit(work)
+        while not done.done():
+            for platform, make in filings.items():
+                slowest[platform] = max(slowest[platform], _send(platform, make, 1))
+            time.sleep(0.5)
+        done.result()
+    yield Result(f"{name} ({_own_cpu() - used:.0f} s of CPU)", f"{time.monotonic() - begun:.0f} s", "60 s")
+    yield Result(f"  the slowest filing meanwhile (the demo's: {slowest[demo]:.2f} s)", f"{slowest[city]:.2f} s")
+
+
+def _requests(demo: Platform, city: Platform, queries: Sequence[str]) -> Iterator[Result]:
+    makers = {platform: _makers(platform, queries) for platform in (demo, city)}
+    for name, aim in makers[demo]:
+        spent: dict[Platform, list[float]] = {demo: [], city: []}
+        for _ in range(1 + ROUNDS):
+            for platform, rounds in spent.items():
+                before = _serving_cpu(platform)
+                _send(platform, makers[platform][name, aim], REQUESTS)
+                rounds.append((_serving_cpu(platform) - before) * 1000 / REQUESTS)
+        # the first round warms up
+        yield _ratio(name, statistics.mean(spent[city][1:]), statistics.mean(spent[demo][1:]), "ms", aim)
+
+
+def _makers(platform: Platform, queries: Sequence[str]) -> dict[tuple[str, str], Callable[[], Request]]:
+    """Return what makes each kind of request, by its name and aim."""
+    cookies = citizen_pages.sign_in(platform.environment["ONEHALL_BASE_URL"], "citizen")
+    page = partial(Request, headers=("Accept: text/html", f"Cookie: {cookies}"))
+    typed = cycle(urlencode({"q": q}) for q in queries)
+    return {
+        ("a filing", "1.15"): partial(filing, *prepare(platform)),
+        ("a list of cases", "1.15"): partial(page, "/cases"),
+        ("the home page", "1.15"): partial(page, "/"),
+        ("a search on the page", "2.00"): lambda: page(f"/?{next(typed)}"),
+        ("a search over the API", "2.00"): lambda: Request(f"/api/v1/items?{next(typed)}"),
+    }
+
+
+def _send(platform: Platform, make: Callable[[], Request], count: int) -> float:
+    requests, port = [make() for _ in range(count)], int(platform.environment["ONEHALL_PORT"])
+    status = 201 if requests[0].method == "POST" else 200
+    return asyncio.run(send(port, requests.__getitem__, count=count, connections=1, expect=status))
+
+
+def _start(platform: Platform) -> float:
+    platform.down()
+    platform.up()
+    wait_until("a search is answered", lambda: _total(platform, q="居住证") > 0, _TIMEOUT)
+    return sum(cpu_by_process(platform).values())
+
+
+def _wait_for_catalogue(platform: Platform, database: Database) -> None:
+    with database.transaction() as session:
+        versions = store.load_published_versions(session).values()
+    wanted = len(versions), sum(each.is_online for each in versions)
+    wait_until("all items are listed", lambda: (_total(platform), _total(platform, online="true")) == wanted, _TIMEOUT)
+
+
+def _total(platform: Platform, **filters: str) -> int:
+    url = f"{platform.environment['ONEHALL_BASE_URL']}/api/v1/items"
+    return int(_CLIENT.get(url, params=filters | {"limit": "1"}).json().get("total", 0))
+
+
+def _serving_cpu(platform: Platform) -> float:
+    spent = cpu_by_process(platform)
+    return sum(seconds for name, seconds in spent.items() if _SERVING.fullmatch(name))
+
+
+def _own_cpu() -> float:
+    return sum(sum(resource.getrusage(who)[:2]) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+
+
+def _memory(platform: Platform) -> float:
+    return float(psutil.Process(platform.pids("cases")[0]).memory_info().rss / 1e6)
+
+
+def _ratio(name: str, city: float, demo: float, unit: str, aim: str) -> Result:
+    return Result(f"{name}, CPU over the demo's ({city:.1f}/{demo:.1f} {unit})", f"{city / demo:.2f}", aim)
