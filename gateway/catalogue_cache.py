@@ -7,7 +7,7 @@ here about a second later than in `cases`.
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -52,6 +52,15 @@ class Items:
         if version is None:
             return await self._items.get(code, lambda: self._rpc.call(cases.get_item, code))
         return await self._items.get(f"{code} {version}", lambda: self._rpc.call(cases.get_item, code, version))
+
+    async def names(self, codes: Iterable[str | None]) -> dict[str, dict[str, str]]:
+        """Return the names of these items by their codes. Unknown codes are left out."""
+        wanted = sorted(set(filter(None, codes)))
+        return (await self._rpc.call(cases.get_names, [], [], wanted))["items"] if wanted else {}
+
+    async def names_in(self, rows: Iterable[dict[str, Any]]) -> dict[str, dict[str, str]]:
+        """Return the names of the items that these rows have as their `item`."""
+        return await self.names(row.get("item") for row in rows)
 
     def forget(self, code: str) -> None:
         """Drop an item from the cache, since there is a newer version of it."""

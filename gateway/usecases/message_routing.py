@@ -88,15 +88,27 @@ async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:
     If there is none, return the front office."""
     query = " ".join(text.split())[:MAX_SEARCH_LENGTH]
     found = await items.search(ItemSearch(q=query, limit=1)) if query else {"items": []}
-    if found["items"] and not found.get("elsewhere") and not _is_closed(found["items"][0]["department"]):
+    if (
+        found["items"]
+        and not found.get("elsewhere")
+        and _takes_message(found["items"][0], bool(found.get("uncertain")))
+    ):
         return _office_of(found["items"][0])
     return await _find_front_office(items)
+
+
+def _takes_message(item: dict[str, Any], is_uncertain: bool) -> bool:
+    """Among thousands of guides, one resembles any text, and its department may have no staff here yet."""
+    if item.get("generated") and (is_uncertain or not (item["online"] or item["department"] in list_recipients())):
+        return False
+    return not _is_closed(item["department"])
 
 
 async def _find_front_office(items: Items) -> dict[str, Any] | None:
     """Return the department that gets messages for which no other one was found: the one with which most services can
     be filed online, since it has staff who read and forward messages. Until a city has such a service, it is the
-    first department of its directory.
+    first department of its directory. Only the first page counts, which has the everyday services, and guides only if
+    there is nothing else: a department does not become the front office by opening hundreds of licences.
 
     If a department is set as the front office of `rating`, `rating` uses that one instead.
     """
@@ -104,6 +116,7 @@ async def _find_front_office(items: Items) -> dict[str, Any] | None:
     offered = [item for item in online if not _is_closed(item["department"])]
     if not offered:
         return next((_first_office(code) | {"is_front_office": True} for code in list_recipients()), None)
+    offered = [item for item in offered if not item.get("generated")] or offered
     [(department, _)] = Counter(item["department"] for item in offered).most_common(1)
     return _office_of(next(item for item in offered if item["department"] == department)) | {"is_front_office": True}
 

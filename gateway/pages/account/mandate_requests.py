@@ -16,6 +16,7 @@ from gateway.catalogue_cache import ItemSearch
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.dates import last_day
+from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, PollingPage, ThisPage, text_in
 
 router = APIRouter()
@@ -28,7 +29,6 @@ AGREE: Final = "/agree"
 ALL: Final = "all"
 """The value of the choice "all matters". A clerk has to confirm such a request."""
 
-_ITEMS_SHOWN: Final = 100
 _MAX_PHONE_LENGTH: Final = 40
 
 
@@ -72,9 +72,10 @@ def _error_text(page: Page, field_error: Any) -> str:
 
 
 async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], status: int = 200) -> Response:
-    items = await page.items.search(ItemSearch(online=True, audience="individual", limit=_ITEMS_SHOWN))
+    chosen = "" if filled["item"] == ALL else filled["item"]
+    choices = await item_choices(page, ItemSearch(online=True, audience="individual"), chosen)
     return page.render(
-        "account/mandate_request_form.html", status=status, filled=filled, faults=errors, items=items["items"]
+        "account/mandate_request_form.html", status=status, filled=filled, faults=errors, choices=choices
     )
 
 
@@ -111,13 +112,12 @@ async def show_requests(page: ThisPage, agreed: Annotated[str, Query(max_length=
     """Show the requests of people who want to act for the visitor, and below them the people who may already do so."""
     known = await page.call(identity.list_asked_requests)
     live = known["given"]
-    items = await page.items.search(ItemSearch(online=True, limit=_ITEMS_SHOWN))
     return page.render(
         "account/mandate_request_agree.html",
         asked=known["asked"],
         live=live,
         agreed=next((each for each in live if each["id"] == agreed), None),
-        names={item["code"]: item["name"] for item in items["items"]},
+        names=await page.items.names_in([*known["asked"], *live]),
         last_day=partial(last_day, zone=page.request.app.state.zone),
     )
 

@@ -18,13 +18,14 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import last_day
+from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 
 router = APIRouter(prefix="/account/mandates")
 
 PAGE = "/account/mandates"
-ITEMS_SHOWN = 100
+CASES_SHOWN = 100
 DEFAULT_DURATION, MAX_DURATION = timedelta(days=30), timedelta(days=365)
 FIELDS = {"/agent": "agent", "/item": "about", "/number": "about", "/until": "until"}
 
@@ -32,8 +33,7 @@ FIELDS = {"/agent": "agent", "/item": "about", "/number": "about", "/until": "un
 @router.get("")
 async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20)] = "") -> Response:
     mandates = await page.call(identity.list_mandates)
-    items = await page.items.search(ItemSearch(online=True, limit=ITEMS_SHOWN))
-    names = {item["code"]: item["name"] for item in items["items"]}
+    names = await page.items.names_in([*mandates["received"], *mandates["given"]])
     return page.render(
         "account/mandates.html",
         mandates=mandates,
@@ -71,8 +71,8 @@ async def grant_mandate(page: ThisPage) -> Response:
 
 
 async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], status: int = 200) -> Response:
-    found = await page.call_as_oneself(cases.list_cases, None, ITEMS_SHOWN)
-    items = await page.items.search(ItemSearch(online=True, limit=ITEMS_SHOWN))
+    found = await page.call_as_oneself(cases.list_cases, None, CASES_SHOWN)
+    choices = await item_choices(page, ItemSearch(online=True), filled["about"].partition("item:")[2])
     mine = [case for case in found["items"] if case["applicant"] == page.signed_in.actor.subject]
     today = clock.now().date()
     return page.render(
@@ -80,7 +80,7 @@ async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], stat
         status=status,
         filled=filled,
         faults=errors,
-        items=items["items"],
+        choices=choices,
         cases=mine,
         earliest=f"{today}",
         latest=f"{today + MAX_DURATION}",

@@ -9,7 +9,6 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.actors import OWN_CLIENTS
-from gateway.catalogue_cache import ItemSearch
 from gateway.pages.account.security import Owner
 from gateway.pages.auth import scope_descriptions
 from gateway.rpc_methods import identity
@@ -18,7 +17,7 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/account/sessions")
 
 PAGE = "/account/sessions"
-MAX_NAME, MAX_MANDATES, ITEMS_SHOWN = 200, 100, 100
+MAX_NAME, MAX_MANDATES = 200, 100
 SESSION, OTHERS, APP = "session", "others", "app"
 
 
@@ -82,8 +81,7 @@ async def _confirm_app(page: Page, name: str) -> Response:
     known = await Owner(page, PAGE).call(identity.get_app, name)
     if known["app"] is None:
         return RedirectResponse(PAGE, 303)
-    items = await page.items.search(ItemSearch(limit=ITEMS_SHOWN)) if known["mandates"] else {"items": []}
-    names = {item["code"]: item["name"] for item in items["items"]}
+    names = await page.items.names_in(known["mandates"])
     return page.render(
         "account/sessions_end.html", what=APP, name=name, meant=known["app"], mandates=known["mandates"], names=names
     )

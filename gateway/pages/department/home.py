@@ -11,14 +11,12 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotPermitted
 from contracts.filters import ANY
-from gateway.catalogue_cache import ItemSearch
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/department")
 
 PAGE_SIZE = 20
-MAX_ITEMS = 100
 
 
 @router.get("")
@@ -35,7 +33,7 @@ async def show_department(page: ThisPage, cursor: Annotated[str | None, Query(ma
             raise
         # staff of a hall may not see subscriptions, but need the links to the department's other pages
         return page.render("department/home.html", subscriptions=None, next=None)
-    names = await item_names(page)
+    names = await _item_names(page, subscriptions["items"])
     shown = [(each, _describe_filter(page, each["filter"], names)) for each in subscriptions["items"]]
     return page.render("department/home.html", subscriptions=shown, next=subscriptions["next"])
 
@@ -45,15 +43,14 @@ async def show_subscription(
     page: ThisPage, name: str, cursor: Annotated[str | None, Query(max_length=200)] = None
 ) -> Response:
     shown = await page.call(cases.get_subscription_overview, name, cursor)
-    filter_labels = _describe_filter(page, shown["subscription"]["filter"], await item_names(page))
+    filter_labels = _describe_filter(
+        page, shown["subscription"]["filter"], await _item_names(page, [shown["subscription"]])
+    )
     return page.render("department/subscription.html", heard=filter_labels, **shown)
 
 
-async def item_names(page: Page) -> dict[str, Any]:
-    """Return the names of service items by their codes. Only items on the first page of the catalogue are included,
-    because that page is in the cache. The page shows the codes of all others."""
-    items = await page.items.search(ItemSearch(limit=MAX_ITEMS))
-    return {item["code"]: item["name"] for item in items["items"]}
+async def _item_names(page: Page, subscriptions: list[dict[str, Any]]) -> dict[str, Any]:
+    return await page.items.names(code for each in subscriptions for code in each["filter"]["items"] if code != ANY)
 
 
 def _describe_filter(page: Page, parts: dict[str, list[str]], item_names: dict[str, Any]) -> dict[str, list[str]]:

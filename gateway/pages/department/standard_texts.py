@@ -22,6 +22,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.bulletin_feed import language_of
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/department/texts")
@@ -30,7 +31,6 @@ HERE: Final = "/department/texts"
 USES: Final = ("correction", "approval", "refusal", "answer")
 PARTS: Final = ("title", "text")
 FIELDS: Final = (*(f"{part}-{language}" for language in LANGUAGES for part in PARTS), "item", "used_for")
-MAX_ITEMS: Final = 100
 MAX_WITHOUT_SEARCH: Final = 10
 """The page has a search field if the department has more texts than this."""
 _EDITED: Final = re.compile(rf"{HERE}/([0-9a-f-]{{36}})")
@@ -166,16 +166,13 @@ async def _form(
     `revision`."""
     _require_writer(page)
     department = page.signed_in.actor.department
-    items = await page.items.search(ItemSearch(department=department, limit=MAX_ITEMS))
-    names = {each["code"]: page.translate.pick(each["name"]) for each in items["items"]}
-    if (chosen := merged.typed["item"]) and chosen not in names:
-        names[chosen] = chosen
+    choices = await item_choices(page, ItemSearch(department=department), merged.typed["item"])
     # most departments need only one language, so empty languages are collapsed
     written = [tag for tag in LANGUAGES if any(merged.typed[f"{part}-{tag}"] for part in PARTS)] or [
         page.translate.language
     ]
     if "item" in merged.theirs:
-        merged.theirs["item"] = names.get(merged.theirs["item"], merged.theirs["item"])
+        merged.theirs["item"] = choices.labels.get(merged.theirs["item"], merged.theirs["item"])
     if merged.theirs.get("used_for"):
         merged.theirs["used_for"] = page.translate.word("text-use", merged.theirs["used_for"])
     return page.render(
@@ -188,7 +185,7 @@ async def _form(
         faults=errors or {},
         changed=merged if merged.changed else None,
         labels={name: _label_of(name, page) for name in merged.changed},
-        items=names,
+        choices=choices,
         uses=USES,
         written=written,
     )

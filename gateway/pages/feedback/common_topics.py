@@ -9,7 +9,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from gateway.pages.department.home import item_names
 from gateway.rpc_methods import rating
 from gateway.web.page import ThisPage
 
@@ -32,7 +31,7 @@ async def list_topic_texts(
         common_topics=found,
         about=group.partition(".")[0],
         topic=page.translate.word("reason", reason) if reason else page.translate.pick(found["word"]),
-        item_names=await item_names(page),
+        item_names=await page.items.names_in(found["items"]),
         url=f"/work/said?{query}",
         workbook=f"/work/said.xlsx?{query}",
         section="/work",

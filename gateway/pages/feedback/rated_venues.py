@@ -11,7 +11,6 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
-from gateway.pages.department.home import item_names
 from gateway.pages.ratings.rating_form import (
     RATER,
     RATER_SECONDS,
@@ -121,7 +120,9 @@ async def remove_venue(page: ThisPage, place: str) -> Response:
 @router.get("/department/ratings")
 async def list_anonymous_ratings(page: ThisPage, cursor: Cursor = None) -> Response:
     ratings = await page.call_as_oneself(rating.list_anonymous_ratings, cursor, PAGE_SIZE)
-    return page.render("feedback/anonymous_ratings.html", ratings=ratings, item_names=await item_names(page))
+    return page.render(
+        "feedback/anonymous_ratings.html", ratings=ratings, item_names=await page.items.names_in(ratings["items"])
+    )
 
 
 @router.get("/auditor/ratings")
@@ -131,7 +132,7 @@ async def list_marks(page: ThisPage, cursor: Cursor = None) -> Response:
 
 async def _marks(page: Page, cursor: str | None = None, error: str = "") -> Response:
     marks = await page.call_as_oneself(rating.list_rating_marks, cursor, PAGE_SIZE)
-    names = await item_names(page)
+    names = await page.items.names_in(marks["items"])
     return page.render(
         "feedback/auditor_ratings.html", 409 if error else 200, marks=marks, item_names=names, fault=error
     )

@@ -10,7 +10,6 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
-from gateway.catalogue_cache import ItemSearch
 from gateway.input_limits import MAX_TEXT
 from gateway.problems import describe_error
 from gateway.rpc_methods import rating
@@ -35,22 +34,12 @@ async def list_rectifications(
 ) -> Response:
     shown = show if show in FILTERS else FILTERS[0]
     found = await page.call(rating.list_rectifications, shown, cursor, PAGE_SIZE, page.signed_in.name)
-    names = await names_of(page, found["items"])
+    names = await page.items.names_in(found["items"])
     # only supervisors can review, so only they get this filter
     filters = FILTERS if page.actor.has_role("supervisor") else FILTERS[:-1]
     return page.render(
         "feedback/rectifications.html", found=found, names=names, shown=shown, filters=filters, section="/work"
     )
-
-
-async def names_of(page: Page, rows: list[dict[str, Any]]) -> dict[str, Any]:
-    """Return the names of the items in these rectifications, by their codes. This takes one RPC for all departments, so
-    a name may be missing. The page then shows the code."""
-    departments = tuple(sorted({row["department"] for row in rows}))
-    if not departments:
-        return {}
-    items = await page.items.search(ItemSearch(department=departments, limit=100))
-    return {item["code"]: item["name"] for item in items["items"]}
 
 
 @router.get("/{rectification:code}")

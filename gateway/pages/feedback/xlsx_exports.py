@@ -16,7 +16,6 @@ from starlette.responses import Response
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.i18n import Catalogue
-from gateway.pages.department.home import item_names
 from gateway.pages.feedback import message_threads, rectifications
 from gateway.rpc_methods import rating
 from gateway.web.download_fallback import MayBeSaved
@@ -43,7 +42,7 @@ Filter = Annotated[str, Query(max_length=20)]
 @router.get("/department/ratings.xlsx")
 async def download_anonymous_ratings(page: ThisPage) -> Response:
     found, is_all = await _read(lambda cursor: page.call_as_oneself(rating.list_anonymous_ratings, cursor, PAGE_SIZE))
-    translate, names = page.translate, await item_names(page)
+    translate, names = page.translate, await page.items.names_in(found)
     rows: list[Row] = [
         [
             translate.month(each["month"]),
@@ -62,7 +61,7 @@ async def download_anonymous_ratings(page: ThisPage) -> Response:
 async def download_rectifications(page: ThisPage, show: Filter = "") -> Response:
     shown, name = show if show in rectifications.FILTERS else rectifications.FILTERS[0], page.signed_in.name
     found, is_all = await _read(lambda cursor: page.call(rating.list_rectifications, shown, cursor, PAGE_SIZE, name))
-    translate, names = page.translate, await rectifications.names_of(page, found)
+    translate, names = page.translate, await page.items.names_in(found)
     rows: list[Row] = [
         [
             _item(translate, each, names),
@@ -114,7 +113,7 @@ async def download_topic_texts(
             for each in found
         ]
         return await _file(page, "messages", rows, is_all)
-    names = await item_names(page)
+    names = await page.items.names_in(found)
     rows = [
         [
             _day(each["day"]),

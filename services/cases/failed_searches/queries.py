@@ -6,6 +6,7 @@ from collections import Counter
 from datetime import date
 from typing import Any
 
+from chassis.util.pagination import require_limit
 from services.cases.catalogue.model import Catalogue
 from services.cases.failed_searches import store
 from services.cases.transaction import Transaction
@@ -36,6 +37,7 @@ def list_failed(tx: Transaction, department: str | None, region: str | None, mon
 
 
 def _top_online_department(catalogue: Catalogue) -> str | None:
-    """Return the department with the most online services, which also gets the messages that fit no other one."""
-    online = Counter(item.department for item in catalogue.search(None).items if item.is_online)
+    """Return the department that also gets the messages that fit no other one (the gateway's `message_routing`)."""
+    first = [item for item in catalogue.search(None).items[: require_limit(None)] if item.is_online]
+    online = Counter(item.department for item in [item for item in first if not item.is_generated] or first)
     return online.most_common(1)[0][0] if online else None

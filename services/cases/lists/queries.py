@@ -155,7 +155,10 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
         whole = len(digits) == 18
         return SearchMatches(numbers=(*theirs, digits) if whole else theirs, prefix="" if whole else digits)
     named = (tx.catalogue.search(list_filters.q).items, tx.catalogue.search_withdrawn(list_filters.q))
-    items = tuple(item.code for found in named for item in found[:MAX_ITEMS])
+    # guides that were never open, and items of other departments, must not crowd out those with the reader's cases
+    filed = ([item for item in found if "form" in item.description or not item.is_generated] for found in named)
+    ranked = (sorted(found, key=lambda item: scope.department not in item.departments) for found in filed)
+    items = tuple(item.code for found in ranked for item in found[:MAX_ITEMS])
     words = tokenize(list_filters.q) if with_notes else []
     noted = store.find_noted(tx.session, words, scope.department) if words else ()
     return SearchMatches(items, (*theirs, *noted))

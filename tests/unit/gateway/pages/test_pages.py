@@ -561,7 +561,7 @@ def department(subscription: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Ga
         {
             "cases.list_subscriptions": {"items": [subscription], "next": "n"},
             "cases.get_subscription_overview": {"subscription": subscription, "replays": [REPLAY], **NO_WEBHOOK},
-            "cases.list_items": {"items": [ITEM], "next": None},
+            "cases.get_names": {"items": {ITEM["code"]: ITEM["name"]}},
         },
         **claims,
     )
@@ -717,8 +717,8 @@ def test_mandates_show_both_sides_and_what_can_be_done() -> None:
     offered = MANDATE | {"id": "m-2", "status": "offered", "item": None, "number": "202611240000000012"}
     given = MANDATE | {"id": "m-3", "kind": "guardianship", "item": None, "name": "李华"}
     mandates = {"received": [MANDATE, offered], "given": [given]}
-    items = {"items": [ITEM], "next": None}
-    _, client = signed_in({"identity.list_mandates": mandates, "cases.list_items": items})
+    names = {"items": {ITEM["code"]: ITEM["name"]}}
+    _, client = signed_in({"identity.list_mandates": mandates, "cases.get_names": names})
     page = client.get("/account/mandates?lang=en").text
     for action in ("m-1/act", "m-2/accept", "m-2/end"):
         assert f'action="/account/mandates/{action}"' in page

@@ -100,7 +100,7 @@ def test_revoking_an_app_also_ends_the_selected_mandates() -> None:
         "identity.list_sessions": {"sessions": [THIS], "apps": [app]},
         "identity.get_app": {"app": app, "mandates": given},
         "identity.end_app_and_mandates": None,
-        "cases.list_items": {"items": [{"code": GIVEN["item"], "name": {"en": "Residence permit"}}]},
+        "cases.get_names": {"items": {GIVEN["item"]: {"en": "Residence permit"}}},
     }
     rpc, gateway = client_with(**known)
     page = gateway.get(PAGE, headers={"Accept-Language": "en"}).text

@@ -21,7 +21,7 @@ MESSAGE = {"id": "abcd-efgh", "kind": "complaint", "text": "没地方停车", "d
 
 
 def opened(result, group):
-    known = {"cases.list_items": {"items": [ITEM], "next": None}, "rating.list_said": result}
+    known = {"cases.get_names": {"items": {ITEM["code"]: ITEM["name"]}}, "rating.list_said": result}
     rpc, gateway = signed_in(known, roles=["officer", "supervisor"], department="civil-affairs")
     page = gateway.get(f"/work/said?group={group}&month=2026-11", headers={"Accept-Language": "en"})
     return rpc, page

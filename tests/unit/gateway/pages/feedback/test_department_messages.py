@@ -65,6 +65,21 @@ def test_what_others_do_and_what_nobody_offers_goes_to_the_front_office(resembli
     assert competent == {"department": "civil-affairs", "region": "511602", "is_front_office": True}
 
 
+@pytest.mark.parametrize(
+    ("online", "uncertain", "department"), [(True, False, "mines"), (True, True, "housing"), (False, False, "housing")]
+)
+def test_a_guide_gets_a_message_only_if_it_fits_and_has_staff(online: bool, uncertain: bool, department: str) -> None:
+    guide = {"department": "mines", "region": "511602", "generated": True, "online": online}
+    offered = [{"department": "housing", "region": "511602"}, guide, guide]
+
+    def list_items(q: str | None, *_: object) -> dict[str, Any]:
+        return {"items": [guide] if q else offered, "uncertain": uncertain}
+
+    rpc = FakeRpc({"cases.list_items": list_items, "rating.write_message": THREAD})
+    assert make_gateway_client(rpc).post("/api/v1/messages", json=WRITING, headers=bearer()).is_success
+    assert rpc.of("rating.write_message")[0][1]["department"] == department
+
+
 def test_a_case_is_shown_to_rating_as_its_applicant_sees_it() -> None:
     rpc = FakeRpc({"cases.get_case": CASE, "rating.write_message": THREAD})
     assert (

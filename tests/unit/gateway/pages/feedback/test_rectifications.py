@@ -19,7 +19,7 @@ PAGE = f"/work/rectifications/{ROW['id']}"
 
 
 def officer(**answers: Any) -> tuple[FakeRpc, Any]:
-    known = {"cases.get_item": ITEM, "cases.list_items": {"items": [ITEM], "next": None}}
+    known = {"cases.get_item": ITEM, "cases.get_names": {"items": {ITEM["code"]: ITEM["name"]}}}
     named = {f"rating.{name}": result for name, result in answers.items()}
     return signed_in(known | named, roles=["officer"], department="civil-affairs")
 
@@ -43,7 +43,7 @@ def test_the_worklist_has_each_rating_with_its_item_by_two_calls() -> None:
     assert rpc.of("rating.list_rectifications") == [("mine", None, 20, "张三")]
     assert [name for name, _, _ in rpc.calls if not name.startswith("identity.")] == [
         "rating.list_rectifications",
-        "cases.list_items",
+        "cases.get_names",
     ]
 
 

@@ -31,7 +31,7 @@ LISTS: dict[str, tuple[str, dict[str, Any]]] = {
 
 
 def opened(call: str, result: Any) -> Any:
-    answers = {call: result, "cases.list_items": {"items": [ITEM], "next": None}}
+    answers = {call: result, "cases.get_names": {"items": {ITEM["code"]: ITEM["name"]}}}
     return signed_in(answers, roles=["officer"], department="civil-affairs")
 
 

@@ -196,7 +196,7 @@ CHECKED = {
 
 def auditing(**answers):
     listed_marks = {"items": [], "next": None, "bursts": {"items": [BURST], "checked": [CHECKED]}}
-    known = {"rating.list_rating_marks": listed_marks, "rating.check_burst": None, "cases.list_items": {"items": []}}
+    known = {"rating.list_rating_marks": listed_marks, "rating.check_burst": None, "cases.get_names": {"items": {}}}
     return signed_in(known | answers, roles=["auditor"])
 
 
