@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.service_referrals import ServiceReferral
@@ -77,6 +77,8 @@ class Entry:
     names: tuple[str, ...] = ()
     """What people may call it, folded (`official_names`)."""
     variants: frozenset[str] = frozenset()
+    is_done_here: bool = False
+    """Whether it is curated and leads to a form or page of this platform."""
 
     @property
     def precedence(self) -> tuple[bool, int, int]:
@@ -109,6 +111,7 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
             " ".join([*(each.folded for each in texts if each.weight != MAIN_ITEM), *_questions(description)])
         ),
         is_curated=is_curated,
+        is_done_here=is_curated,
         names=(name, *everyday_names(name), *(() if is_curated else words)),
         variants=variants_in(texts[0].folded),
     )
@@ -121,7 +124,8 @@ def entry_of_referral(referral: ServiceReferral) -> Entry:
     texts = [*_folded(referral.name, NAME), *(Text(word, fold(word), KEYWORD) for word in referral.words)]
     texts += _folded(referral.office or {}, DEPARTMENT)
     name = referral.name["zh-Hans"]
-    return Entry(referral.code, tuple(texts), _all_spoken(texts), False, HELPS, len(LEVELS), len(name), EVERY_ACT)
+    entry = Entry(referral.code, tuple(texts), _all_spoken(texts), False, HELPS, len(LEVELS), len(name), EVERY_ACT)
+    return replace(entry, is_done_here=referral.page is not None)
 
 
 def _questions(description: Mapping[str, Any]) -> Iterator[str]:

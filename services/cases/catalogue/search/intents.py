@@ -16,7 +16,7 @@ _ACTS: Final = {
         r"|\b(?:lost|lose|stolen|missing|replac\w*|broken|damaged)\b"
     ),
     "end": re.compile(
-        "注销|销户|撤销|取消|退出|关[店门]|停[业办]|歇业|倒闭|解散|不[开干做要]了|转让"
+        "注销|销(?=户)|撤销|取消|退出|关[店门]|停[业办]|歇业|倒闭|解散|不[开干做要]了|转让"
         r"|\b(?:cancel\w*|clos(?:e|ing)|shut|deregist\w*|terminat\w*)\b"
     ),
     "move": re.compile(r"迁[出入移走]|迁(?=户)|转[出入移走]|\b(?:transfer|move (?:out|away))\b"),
@@ -27,7 +27,7 @@ _NONE: Final = frozenset[str]()
 
 _VARIANTS: Final = _ACTS | {
     "move": re.compile(f"{_ACTS['move'].pattern}|接续"),
-    "found": re.compile("设立|筹设|成立|开办|创办"),
+    "found": re.compile("设立|成立|开办|创办"),
     "renew": re.compile("延[续期]|续[期签办]|换[证领发]|[过到]期"),
     "look-up": re.compile("(?:信息|进度)?查询|咨询|公[示布告]"),
     "allowance": re.compile("补贴|补助|津贴|[领拿]钱"),

@@ -29,14 +29,14 @@ class Ranking:
 
     def __init__(self, services: Sequence[Entry], referrals: Sequence[Entry]) -> None:
         self._services = services
-        entries = [*services, *referrals]
+        self._entries = entries = [*services, *referrals]
         self._curated = Index({at: entry for at, entry in enumerate(entries) if entry.is_curated})
         self._imported = Index({at: entry for at, entry in enumerate(entries) if not entry.is_curated})
         self._names = OfficialNames(services)
 
     def search(self, query: str) -> Found:
-        """Return first a service with exactly this name, then a curated item that answers the query, then the services
-        that it names, and only then referrals and services that merely contain it."""
+        """Return first a service with exactly this name, then a curated item or page that answers the query, then the
+        services that it names, and only then referrals and services that merely contain it."""
         folded = fold(query)
         close = self._names.closeness(folded)
         near = [at for at in close if close[at] >= (NAMED if self._services[at].is_curated else _CLOSE)]
@@ -45,7 +45,7 @@ class Ranking:
         first, second = self._search_both(query, named)
 
         exact = [at for each in (first, second) for at in each.positions[:_FEW] if self._is_called(at, folded)]
-        own = [at for at in first.positions[:1] if at < len(self._services) and self._services[at].is_curated]
+        own = [at for at in first.positions[:1] if self._entries[at].is_done_here]
         answers = [at for at in own if at in first.answering]
         referrals = takewhile(lambda at: at >= len(self._services), first.positions)
         rest = [*first.positions, *second.positions]
