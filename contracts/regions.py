@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Final
 
 from contracts.actors import Actor
@@ -38,3 +39,14 @@ def significant(area: str) -> str:
     while len(county) > 2 and county.endswith("00"):
         county = county[:-2]
     return county
+
+
+def nearest(regions: Iterable[str], district: str) -> str | None:
+    """Return the smallest of these regions that contains a district, or None. A township contains only itself and its
+    villages."""
+    containing = (region for region in regions if district.startswith(_prefix_of(region)))
+    return max(containing, key=lambda region: (region == district, len(_prefix_of(region))), default=None)
+
+
+def _prefix_of(region: str) -> str:
+    return region.removesuffix("000") if region[_COUNTY:].strip("0") else significant(region)

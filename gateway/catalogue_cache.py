@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from typing import Any
 
 from gateway.cache import TimedCache
@@ -16,6 +16,16 @@ from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 
 TTL_SECONDS = 1
+MAX_DISTRICTS = 64
+
+
+@dataclass(frozen=True, slots=True)
+class Cards:
+    """Asks for one card for each service, as people in a district see it (`services.cases.catalogue.cards`)."""
+
+    district: str
+    variants: bool = False
+    main_item: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +47,7 @@ class ItemSearch:
     facets: bool = False
     theme: str | None = None
     channel: str | None = None
+    cards: Cards | None = None
 
 
 class Items:
@@ -44,8 +55,8 @@ class Items:
         self._rpc = rpc
         self._items: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 1_000, clock)
         self._lists: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 500, clock)
-        self._guides: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 1, clock)
-        self._offered: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 4, clock)
+        self._guides: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, MAX_DISTRICTS, clock)
+        self._offered: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, MAX_DISTRICTS, clock)
 
     async def get(self, code: str, version: int | None = None) -> dict[str, Any]:
         """Return the published version of an item, or the earlier one that `version` names."""
@@ -70,13 +81,16 @@ class Items:
         args = (search.q, search.department, search.kind, search.cursor, search.limit)
         optional_args = [search.theme, search.channel] if search.channel else [search.theme] if search.theme else []
         filter_args: tuple[Any, ...] = (search.audience, search.online, search.facets, *optional_args)
-        return await self._lists.get(search, lambda: self._rpc.call(cases.list_items, *args, *filter_args))
+        cards: dict[str, Any] = {"cards": asdict(search.cards)} if search.cards else {}
+        return await self._lists.get(search, lambda: self._rpc.call(cases.list_items, *args, *filter_args, **cards))
 
-    async def guide(self) -> dict[str, Any]:
-        """Return what the home page shows everybody: life events and themes with their items, and the items that are
-        filed most."""
-        return await self._guides.get(None, lambda: self._rpc.call(cases.get_guide))
+    async def guide(self, district: str) -> dict[str, Any]:
+        """Return what the home page shows everybody in a district: life events and themes with their items, and the
+        items that are filed most."""
+        return await self._guides.get(district, lambda: self._rpc.call(cases.get_guide, district=district or None))
 
-    async def offered_at(self, channel: str) -> dict[str, Any]:
+    async def offered_at(self, channel: str, district: str) -> dict[str, Any]:
         """Return the items that can be filed at a channel, the most filed first, and their themes."""
-        return await self._offered.get(channel, lambda: self._rpc.call(cases.get_offered_at, channel))
+        return await self._offered.get(
+            (channel, district), lambda: self._rpc.call(cases.get_offered_at, channel, district=district or None)
+        )

@@ -48,7 +48,9 @@ NEW_TEXT_SIZE = "onehall_new_text_size"
 """The cookie with a text size that was chosen within the last half minute. Pages use it for as long as a process of the
 gateway may still have the previous choice cached (`FRESH_SECONDS`)."""
 KIOSK, KIOSK_WAIT, KIOSK_NAME = "onehall_kiosk", "onehall_kiosk_wait", "onehall_kiosk_name"
-KIOSK_CODE = "onehall_kiosk_code"
+KIOSK_CODE, KIOSK_HALL = "onehall_kiosk_code", "onehall_kiosk_hall"
+DISTRICT, SESSION_DISTRICT = "onehall_district", "onehall_session_district"
+"""The cookies with the district that somebody has chosen on their own device, and at a kiosk or counter."""
 CLERK, VISIT, APP = "onehall_hall", "onehall_visit", "onehall_app"
 MESSENGER = "onehall_messenger"
 """The cookie with the visit of somebody who has brought the written authority of the person for whom the clerk acts
@@ -63,7 +65,7 @@ UPSTREAM_SESSION = "onehall_upstream"
 SESSION_COOKIES = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
-KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE)
+KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)
 """The cookies that are deleted when a session at a kiosk ends, so that the next person does not find them."""
 LAST_SUBMIT = "onehall_acted"
 """The cookie with the time of the last form submission that has led to another page. It is deleted with this page

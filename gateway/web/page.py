@@ -48,6 +48,7 @@ from gateway.rpc.client import rpc_of
 from gateway.settings import GatewaySettings
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, unread_badge
 from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
+from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
 from gateway.web.language_preference import save_chosen_language
 from gateway.web.navigation import entries, entry_of, guide_at
@@ -93,6 +94,7 @@ class Page:
         self.visitor = visitor
         self.channel = channel_for_path(request.url.path)
         self.acting = acting
+        self.district = District(request, self.channel, visitor, acting.item if acting else None)
         self.rpc = rpc_of(request)
         self.items: Items = request.app.state.items
         self.cookies: Cookies = request.app.state.cookies
@@ -226,6 +228,7 @@ class Page:
             staff_guide=guide_at(self.channel, self.visitor),
             unread=unread_badge.known(self),
             acting=self.acting,
+            district=self.district,
             acting_item=self.translate.pick(self.acting.item_name) if self.acting else "",
             path=self.request.url.path,
             languages=[(tag, name, self._url_with("lang", tag)) for tag, name in LANGUAGES.items()],
@@ -272,6 +275,7 @@ class Page:
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
         unread_badge.remember(self, response)
+        self.district.remember(response)
         if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)
             self.cookies.set(response, NEW_TEXT_SIZE, size, FRESH_SECONDS)

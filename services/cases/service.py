@@ -29,7 +29,8 @@ from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
-from services.cases.catalogue import home_page, listing, readiness, withdrawal
+from services.cases.catalogue import districts, home_page, listing, readiness, withdrawal
+from services.cases.catalogue.cards import Folding
 from services.cases.catalogue.model import Filter
 from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.consultations import commands as consultations
@@ -131,18 +132,24 @@ class CasesService(
         facets: bool = False,
         theme: str | None = None,
         channel: str | None = None,
+        cards: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
+        """List every item, or with `cards` (the fields of a `Folding`) one card for each service."""
+        folding = Folding(**cards) if cards else None
         filters = Filter(department, kind, audience, online, theme, channel)
-        response = listing.list_items(self.catalogue, q, filters, cursor, limit, facets, self.city["directory"])
+        response = listing.list_items(
+            self.catalogue, q, filters, cursor, limit, facets, self.city["directory"], folding, self.places.name_of
+        )
         # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
         if q and facets and not cursor and filters == Filter():
             buffer.record(q, response)
         return response
 
     @rpc
-    def get_guide(self) -> dict[str, Any]:
+    def get_guide(self, district: str | None = None) -> dict[str, Any]:
         """Return what the home page shows everybody (`catalogue.guide`)."""
-        return home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
+        guide = home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
+        return districts.local_guide(self.catalogue, guide, district or "")
 
     @rpc
     def get_catalogue_readiness(self) -> CatalogueReadiness:
@@ -150,9 +157,10 @@ class CasesService(
             return readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
 
     @rpc
-    def get_offered_at(self, channel: str) -> dict[str, Any]:
+    def get_offered_at(self, channel: str, district: str | None = None) -> dict[str, Any]:
         """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.guide`)."""
-        return home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
+        offered = home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
+        return offered | {"popular": districts.local_links(self.catalogue, offered["popular"], district or "", channel)}
 
     @rpc
     def get_item(self, code: str, version: int | None = None) -> dict[str, Any]:
@@ -174,6 +182,7 @@ class CasesService(
             "contacts": contacts_of(self.places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),
             **withdrawal.withdrawal_view(catalogue, item),
+            **districts.choice_view(catalogue, item.code, self.places.name_of),
         }
 
     @rpc

@@ -42,7 +42,8 @@ async def list_items(
 async def get_item(catalogue: Catalogue, code: str, version: ItemVersion = None) -> Response:
     """Get the published version of an item. If you want to correct a case, get the `version` under which it was
     filed."""
-    return _public(await catalogue.get(code, version))
+    item = await catalogue.get(code, version)
+    return _public({key: value for key, value in item.items() if key != "siblings"})
 
 
 @router.get("/{code:code}/known-answers", response_model=KnownAnswers)

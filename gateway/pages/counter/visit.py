@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.catalogue_cache import Cards
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
@@ -71,8 +72,9 @@ def without_visit(response: Response, page: Page) -> Response:
 
 async def _show(page: Page, filters: SearchFilters | None = None, *, status: int = 200, error: str = "") -> Response:
     todos = await page.call(cases.get_counter)
-    found = await page.items.search(filters.search) if filters and filters.is_search else None
-    services = found["items"] if found else (await page.items.offered_at(HALL_CHANNEL.name))["popular"]
+    district = page.district.code
+    found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
+    services = found["items"] if found else (await page.items.offered_at(HALL_CHANNEL.name, district))["popular"]
     params = page.request.query_params
     done = params.get("done", "")
     return page.render(

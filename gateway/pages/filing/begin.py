@@ -37,6 +37,8 @@ START_NEW: Final = "anew"
 @router.get("/{code:code}/apply")
 async def show_start(page: ThisPage, code: str) -> Response:
     start = await _start(page, code)
+    if not start.drafts and not page.district.is_settled(start.item):
+        return RedirectResponse(f"{page.channel.base}/items/{code}", 303)
     if quick_filing.is_open(page, start):
         return quick_filing.show_beginning(page, start)
     if not page.channel.is_own_device:

@@ -1,5 +1,5 @@
 """A fragment cache for the part of the home page that is the same for everybody, such as the tiles for life events. It
-is rendered once for each language and channel."""
+is rendered once for each language, channel and district."""
 
 from __future__ import annotations
 
@@ -29,13 +29,17 @@ class CachedSections:
     subjects: Markup
 
 
-_CACHE: Final[dict[tuple[str, str, bool], CachedSections]] = {}
+_MAX_CACHED: Final = 256
+_CACHE: Final[dict[tuple[str, str, str, bool], CachedSections]] = {}
 
 
-def render_sections(data: dict[str, Any], translate: Catalogue, base: str, *, is_signed_in: bool) -> CachedSections:
+def render_sections(
+    data: dict[str, Any], translate: Catalogue, base: str, district: str, *, is_signed_in: bool
+) -> CachedSections:
     """Return the part of the home page that is the same for everybody. Its links lead to pages below `base`. The
-    function gets no data of the visitor, so the result cannot contain any."""
-    cached = _CACHE.get((translate.language, base, is_signed_in))
+    function gets no personal data, so the result cannot contain any."""
+    key = (translate.language, base, district, is_signed_in)
+    cached = _CACHE.get(key)
     if cached is None or cached.data != data:
         template = TEMPLATES[translate.language].get_template("home/guide.html")
         parts: Any = template.make_module({"base": base, "word": translate.word})
@@ -45,7 +49,10 @@ def render_sections(data: dict[str, Any], translate: Catalogue, base: str, *, is
         subjects = data["themes"] if data["total"] > FEW else []
         rendered = parts.popular(popular), parts.tiles(tiles), parts.subjects(subjects)
         cached = CachedSections(data, *(Markup(with_lang(str(each))) for each in rendered))  # noqa: S704 - escaped by Jinja
-        _CACHE[translate.language, base, is_signed_in] = cached
+        _CACHE[key] = cached
+        if len(_CACHE) > _MAX_CACHED:
+            # a browser may send any district
+            del _CACHE[next(iter(_CACHE))]
     return cached
 
 

@@ -4,7 +4,7 @@ results."""
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
 from contracts.typed import case_number, is_case_number
-from gateway.catalogue_cache import ItemSearch
+from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.home.cached_sections import render_sections
@@ -25,6 +25,7 @@ from gateway.web.static_files import CACHE_FOR_A_YEAR
 router = APIRouter()
 
 PAGE_SIZE = 20
+VARIANTS_PAGE_SIZE = 100
 AUDIENCES = ("individual", "organisation")
 SEARCH_PARAMS = ("q", "department", "kind", "audience", "online", "theme", "cursor")
 """The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
@@ -44,9 +45,9 @@ class SearchFilters:
     online: str
     theme: str
     cursor: str | None
+    main_item: str
 
-    @property
-    def search(self) -> ItemSearch:
+    def search(self, cards: Cards) -> ItemSearch:
         return ItemSearch(
             q=self.q or None,
             department=self.department or None,
@@ -54,9 +55,10 @@ class SearchFilters:
             audience=self.audience or None,
             online=True if self.online else None,
             cursor=self.cursor,
-            limit=PAGE_SIZE,
+            limit=VARIANTS_PAGE_SIZE if cards.main_item else PAGE_SIZE,
             facets=True,
             theme=self.theme or None,
+            cards=cards,
         )
 
     @property
@@ -66,8 +68,12 @@ class SearchFilters:
     @property
     def address(self) -> str:
         """The query string of the list's URL with these filters."""
-        given = {"theme": self.theme, **self.chosen}
+        given = {"theme": self.theme, "main_item": self.main_item, **self.chosen}
         return urlencode({"q": self.q} | {name: value for name, value in given.items() if value})
+
+    def address_of_variants(self, card: dict[str, Any]) -> str:
+        """Return the query string of the list of all variants that a card stands for."""
+        return replace(self, department=card["department"], main_item=card["main_item"]["zh-Hans"]).address
 
 
 async def get_filters(
@@ -79,6 +85,7 @@ async def get_filters(
     online: Part = "",
     theme: Part = "",
     cursor: Annotated[str | None, Query(max_length=200)] = None,
+    main_item: Annotated[str, Query(max_length=2000)] = "",
 ) -> SearchFilters:
     return SearchFilters(
         is_search=any(name in request.query_params for name in SEARCH_PARAMS),
@@ -89,6 +96,7 @@ async def get_filters(
         online="1" if online == "1" else "",
         theme=_clean(theme),
         cursor=cursor,
+        main_item=main_item,
     )
 
 
@@ -123,17 +131,25 @@ def redirect_to_case(page: Page, filters: SearchFilters) -> Response | None:
 async def show_home(page: ThisPage, filters: Filters) -> Response:
     if case := redirect_to_case(page, filters):
         return case
+    district = page.district.code
     if filters.is_search:
-        return page.render("home/search.html", filters=filters, items=await page.items.search(filters.search))
+        cards = Cards(district, variants=not filters.main_item, main_item=filters.main_item)
+        return page.render("home/search.html", filters=filters, items=await page.items.search(filters.search(cards)))
     guide = render_sections(
-        await page.items.guide(), page.translate, page.channel.base, is_signed_in=page.visitor is not None
+        await page.items.guide(district),
+        page.translate,
+        page.channel.base,
+        district,
+        is_signed_in=page.visitor is not None,
     )
     context: dict[str, Any] = {
         "guide": guide,
     }
     if page.visitor is None:
         return page.render("home/home.html", todos=None, is_staff=False, **context)
-    own, _ = await asyncio.gather(page.call(cases.get_overview, page.visitor.age), page.count_unread())
+    own, _ = await asyncio.gather(
+        page.call(cases.get_overview, page.visitor.age, district=district or None), page.count_unread()
+    )
     shown = own | {"waiting": todo_links.with_urls(own["waiting"], page.channel.base)}
     return page.render("home/home.html", todos=shown, is_staff=is_staff(page), **context)
 

@@ -7,7 +7,8 @@ from typing import Annotated, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from gateway.auth.sessions import KIOSK_NAME, LANGUAGE_SECONDS
+from gateway import city
+from gateway.auth.sessions import KIOSK_HALL, KIOSK_NAME, LANGUAGE_SECONDS
 from gateway.pages.home import index
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.page import Page, ThisPage
@@ -30,12 +31,19 @@ async def go_to_start() -> Response:
 
 
 @router.get("/")
-async def show_start(page: ThisPage, filters: index.Filters, place: Words = "") -> Response:
+async def show_start(page: ThisPage, filters: index.Filters, place: Words = "", hall: Words = "") -> Response:
     """Show the kiosk's home page. To give a kiosk its name, open this page once with the query `?place=<name>` when
-    setting it up. The kiosk's browser then remembers the name."""
+    setting it up. `hall=<code>` gives it the district of this hall. The kiosk's browser then remembers both."""
     if filters.is_search and page.visitor:
         return await index.show_home(page, filters)
-    response = page.render("kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES)
+    own = city.current().hall(hall or page.cookies.read(page.request, KIOSK_HALL))
+    halls = [each["code"] for each in city.current().open_halls] if hall and not own else None
+    response = page.render(
+        "kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES, hall=own, valid_halls=halls
+    )
+    if own:
+        # set at each visit, or it would expire after a year
+        page.cookies.set(response, KIOSK_HALL, own["code"], LANGUAGE_SECONDS)
     if place and _is_name(place):
         page.cookies.set(response, KIOSK_NAME, place.encode().hex(), LANGUAGE_SECONDS)
     return response

@@ -3,23 +3,26 @@ would leave."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from chassis.domain.places import UNKNOWN
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util.pagination import decode, invalid_cursor, page, require_limit
 from contracts.city import Directory, empty_directory
 from contracts.errors import InvalidInput
+from contracts.regions import nearest
+from services.cases.catalogue.cards import AUDIENCES, Folding, Selection
+from services.cases.catalogue.districts import RegionName, candidates
 from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
 from services.cases.catalogue.search.hall_queries import halls_asked_for, names_a_hall
 from services.cases.validation import field_error
 
 MAX_QUERY_LENGTH = 200
 MAX_REFERRALS = 2
-AUDIENCES = ("individual", "organisation")
+MAX_VARIANTS = 6
+"""The rows on the card of a main item. A link leads to all of them."""
 HALLS = ServiceReferral(
     code="halls",
     name={"zh-Hans": "政务大厅", "zh-Hant": "政務大廳", "en": "Service halls"},
@@ -36,6 +39,10 @@ HALLS = ServiceReferral(
 )
 """The result of a search for a hall. It has no `page`, because earlier gateways and API clients know only two."""
 
+_MAX_CACHED = 16
+_WITHOUT_QUERY = WeakKeyDictionary[Catalogue, dict[str, Selection]]()
+"""The latest lists without a query, each of which has to read the whole catalogue."""
+
 
 def list_items(
     catalogue: Catalogue,
@@ -45,6 +52,8 @@ def list_items(
     limit: int | None,
     with_facets: bool = False,
     directory: Directory | None = None,
+    folding: Folding | None = None,
+    name_of: RegionName = lambda region: {"zh-Hans": region},
 ) -> dict[str, Any]:
     """Return `{"items", "next", "total", "did_you_mean", "elsewhere", "uncertain"}`.
 
@@ -53,20 +62,31 @@ def list_items(
     `uncertain` says that even the first result only shares words with the search.
     `with_facets` adds `facets`: the number of items for each department, kind and audience, and of online items.
     It also adds `is_empty` if the platform offers no item at all.
+
+    With a `folding`, `items` are cards, and `total` and `facets` count services. `regions` has the code and name of
+    each district that can be chosen.
     """
     size = require_limit(limit)
     if q is not None and len(q) > MAX_QUERY_LENGTH:
         raise InvalidInput([field_error("/q", "maxLength", MAX_QUERY_LENGTH)])
     after = decode(cursor, catalogue.__contains__)
     search, halls = _with_halls(catalogue.search(q), q or "", directory or empty_directory())
-    found = [item for item in search.items if filters.matches(item)]
-    begin = _behind(found, after) if after else 0
+    selection = Selection(catalogue, search.items, filters, folding) if q else _browse(catalogue, filters, folding)
+    found, cards = selection.found, selection.cards
 
-    def view(item: ServiceItem) -> dict[str, Any]:
-        bundle, name = catalogue.bundle_of(item), catalogue.authority_name(item)
-        return item.listed | ({"department_name": name} if name else {}) | ({"part_of": bundle} if bundle else {})
+    def key(card: Sequence[ServiceItem]) -> str:
+        # the same in every district, so a cursor outlasts another choice
+        return (catalogue.siblings(card[0]) if folding else card)[0].code
 
-    listed = page(found[begin : begin + size + 1], size, key=lambda item: item.code, view=view)
+    def view(card: Sequence[ServiceItem]) -> dict[str, Any]:
+        return _card_view(catalogue, card, folding.district, name_of) if folding else _item_view(catalogue, card[0])
+
+    begin = _behind(cards, key, after) if after else 0
+    listed = page(cards[begin : begin + size + 1], size, key=key, view=view)
+    if folding and with_facets and catalogue.districts:
+        listed["regions"] = [(region, name_of(region)) for region in catalogue.districts]
+        chosen = nearest(catalogue.districts, folding.district)
+        listed["district_name"] = name_of(chosen) if chosen else None
     response = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
     response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
     if halls is not None and not cursor:
@@ -74,7 +94,46 @@ def list_items(
     response["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
     if with_facets and not search.items and not catalogue.search(None).items:
         response["is_empty"] = True
-    return response | ({"facets": _facets(catalogue, search.items, filters)} if with_facets else {})
+    return response | ({"facets": _facets_view(catalogue, selection)} if with_facets else {})
+
+
+def _browse(catalogue: Catalogue, filters: Filter, folding: Folding | None) -> Selection:
+    cached, key = _WITHOUT_QUERY.setdefault(catalogue, {}), repr((filters, folding))
+    cached[key] = cached.pop(key, None) or Selection(catalogue, catalogue.search(None).items, filters, folding)
+    if len(cached) > _MAX_CACHED:
+        del cached[next(iter(cached))]
+    return cached[key]
+
+
+def _item_view(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
+    bundle, name = catalogue.bundle_of(item), catalogue.authority_name(item)
+    return item.listed | ({"department_name": name} if name else {}) | ({"part_of": bundle} if bundle else {})
+
+
+def _card_view(catalogue: Catalogue, card: Sequence[ServiceItem], district: str, name_of: RegionName) -> dict[str, Any]:
+    """Return a card as its first item. It has the number of its `districts` if the visitor has to choose one, or else
+    its `region_name` if they could expect another. The card of a main item has `variants`, and their `total`."""
+
+    def where(item: ServiceItem) -> dict[str, Any]:
+        siblings = catalogue.siblings(item)
+        if len(candidates(siblings, district)) > 1:
+            return {"districts": len(siblings)}
+        is_foreign = bool(district) and nearest([item.region], district) is None
+        return {"region_name": name_of(item.region)} if len(siblings) > 1 or is_foreign else {}
+
+    first = card[0]
+    view = _item_view(catalogue, first) | where(first) | {"main_item": first.description.get("main_item", first.name)}
+    if "districts" in view and any(
+        each.description.get("fee") != view.get("fee") for each in catalogue.siblings(first)
+    ):
+        view.pop("fee", None)
+    if len(card) > 1:
+        rows = [
+            {"code": each.code, "name": each.name, "online": each.is_online} | where(each)
+            for each in card[:MAX_VARIANTS]
+        ]
+        view |= {"variants": rows, "total": len(card)}
+    return view
 
 
 def _with_halls(search: Search, q: str, directory: Directory) -> tuple[Search, list[str] | None]:
@@ -109,31 +168,21 @@ def _referral_view(referral: ServiceReferral) -> dict[str, Any]:
     }
 
 
-def _behind(found: Sequence[ServiceItem], code: str) -> int:
-    index = next((index for index, item in enumerate(found) if item.code == code), None)
+def _behind(cards: Sequence[Sequence[ServiceItem]], key: Callable[[Sequence[ServiceItem]], str], code: str) -> int:
+    index = next((index for index, card in enumerate(cards) if key(card) == code), None)
     if index is None:
         raise invalid_cursor()
     return index + 1
 
 
-def _facets(catalogue: Catalogue, items: Sequence[ServiceItem], filters: Filter) -> dict[str, Any]:
-    """Return for each filter how many items each of its values would leave.
-
-    Only the other filters that were chosen limit these numbers.
-    """
-    of_department = [item for item in items if replace(filters, department=None).matches(item)]
-    departments = Counter(item.department for item in of_department)
-    kinds = Counter(item.kind for item in items if replace(filters, kind=None).matches(item))
-    audiences = [item.description["audience"] for item in items if replace(filters, audience=None).matches(item)]
-    online = sum(replace(filters, online=True).matches(item) for item in items)
+def _facets_view(catalogue: Catalogue, selection: Selection) -> dict[str, Any]:
+    counts = selection.facets
     return {
         "department": [
             {"code": code, "name": catalogue.department_name(code), "count": count}
-            for code, count in sorted(departments.items(), key=lambda each: (-each[1], each[0]))
+            for code, count in sorted(counts["department"].items(), key=lambda each: (-each[1], each[0]))
         ],
-        "kind": [{"code": code, "count": count} for code, count in sorted(kinds.items())],
-        "audience": [
-            {"code": code, "count": sum(audience in (code, "any") for audience in audiences)} for code in AUDIENCES
-        ],
-        "online": online,
+        "kind": [{"code": code, "count": count} for code, count in sorted(counts["kind"].items())],
+        "audience": [{"code": code, "count": counts["audience"][code]} for code in AUDIENCES],
+        "online": counts["online"].total(),
     }

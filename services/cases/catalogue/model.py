@@ -441,6 +441,11 @@ class Catalogue:
     def _siblings(self) -> dict[str, list[ServiceItem]]:
         return {item.code: siblings for siblings in _services_of(self._public) for item in siblings}
 
+    @cached_property
+    def districts(self) -> list[str]:
+        """The regions between which people choose for some service."""
+        return sorted({item.region for item in self._public if len(self.siblings(item)) > 1})
+
     def bundle_of(self, item: ServiceItem) -> dict[str, Any] | None:
         """Return the joint item that has this item as a part, if there is one."""
         bundle = self._bundles.get(item.code)
@@ -522,6 +527,10 @@ class Catalogue:
         """Compute what the first calls would otherwise wait for."""
         _ = self.named_by, self._listed, self._themes, self.index
 
+    @cached_property
+    def withdrawn(self) -> list[ServiceItem]:
+        return [item for item in self._items.values() if item.is_withdrawn]
+
     def search_withdrawn(self, q: str) -> list[ServiceItem]:
         """Return the withdrawn items that match, for people who look for cases by the name of their item."""
         items, index = self._withdrawn
@@ -529,7 +538,7 @@ class Catalogue:
 
     @cached_property
     def _withdrawn(self) -> tuple[list[ServiceItem], Index | None]:
-        items = [item for item in self._items.values() if item.is_withdrawn]
+        items = self.withdrawn
         return items, Index(
             {at: entry_of(item.description) for at, item in sliced(enumerate(items))}
         ) if items else None

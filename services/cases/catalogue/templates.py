@@ -17,7 +17,7 @@ from chassis.util import yaml_files
 from contracts.city import Text
 from services.cases.catalogue import document_kinds, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import LANGUAGES, Catalogue, ServiceItem
+from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import level_of, merge_patch
 
 Description = dict[str, Any]
@@ -132,13 +132,6 @@ class Copier:
         if "cross_region" in item:
             # whether halls of other cities take applications is for those to agree
             item["cross_region"] = {"scope": "city"}
-        elsewhere = (each for each in self.catalogue.all() if each.is_online and each.region != self.region.code)
-        if self.region.name and any(each.name == template.name for each in elsewhere):
-            # citizens must be able to tell the items of two districts apart in a list
-            item["name"] = {
-                tag: ("{} ({})" if tag == "en" else "{}（{}）").format(template.name[tag], self.region.name[tag])
-                for tag in LANGUAGES
-            }
         return item
 
     def _link(self, item: Description, template: ServiceItem, *, has_own_code: bool) -> None:

@@ -9,6 +9,7 @@ from typing import Any, Final
 from chassis.db.prepared_statements import Prepared
 from services.cases.beneficiary_name import named
 from services.cases.case_number import filing_day
+from services.cases.catalogue import districts
 from services.cases.catalogue.model import ServiceItem
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
@@ -48,11 +49,12 @@ _LIST: Final = Prepared(
 def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
     """List the applicant's open applications for an item, and their results that are valid, the newest first. For a
     joint item, these are the ones for its parts. A result that may be renewed is left out, since applying again is then
-    right.
+    right. Those for the same service in another district have its `region_name`.
 
     `number` is None for a part of a joint case that has not begun. An agent learns only of what their mandate covers.
     """
-    items = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
+    own = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
+    items = [sibling for code in own for sibling in districts.codes_of(tx.catalogue, code)]
     lasting = [code for code in items if _is_lasting(tx, code)]
     mandate, today = tx.actor.mandate, filing_day(tx.now)
     params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
@@ -62,6 +64,7 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
             "number": row.number,
             "joint": row.joint,
             "item_name": tx.catalogue.name_of(row.item),
+            **({} if row.item in own else {"region_name": tx.places.name_of(tx.catalogue.get(row.item).region)}),
             "named": row.named,
             "is_open": row.status in (*OPEN, "waiting"),
             "submitted_at": time_view(row.submitted_at),

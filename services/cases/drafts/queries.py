@@ -9,6 +9,7 @@ from contracts.regions import is_within
 from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
+from services.cases.catalogue import districts
 from services.cases.catalogue.fees import costs_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions.views import unmet_conditions_in
@@ -62,9 +63,13 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id)
+    where = {
+        "region_name": tx.places.name_of(item.region),
+        **districts.choice_view(tx.catalogue, item.code, tx.places.name_of),
+    }
     return {
         "draft": draft_view(draft, tx),
-        "item": described(description | ({"fetched": fetched} if fetched else {})),
+        "item": described(description | where | ({"fetched": fetched} if fetched else {})),
         "documents": documents_view(description, files, fetched=fetched_in(registry_documents)),
         "faults": validation.errors_in(answers, item.validator),
         "registers": registry_documents,

@@ -12,6 +12,7 @@ from typing import Any, Final
 from contracts.errors import InvalidInput
 from services.cases import validation
 from services.cases.case_number import filing_day
+from services.cases.catalogue import districts
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.duplicate_claims import domain, store
@@ -36,8 +37,14 @@ def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[d
     if not may_see or not tx.catalogue.counts_once(case.item):
         return []
     joint = [case.joint] if case.joint else []
-    counted = domain.counted_in(tx.catalogue.get(case.item).description, form)
-    return _find(tx, counted, but=[case.number], joint=joint)
+    return _find(tx, _counted_in(tx, case.item, form), but=[case.number], joint=joint)
+
+
+def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator[Counted]:
+    """Yield the answers as each district's item would have saved them. So stored hashes stay valid when a service
+    gains or loses a district."""
+    for item in districts.with_withdrawn(tx.catalogue, code):
+        yield from domain.counted_in(item.description, form)
 
 
 def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dict[str, Any]]:
@@ -57,11 +64,11 @@ def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dic
 
 def _counted_in_typed(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers that count only once, with the names that they have in this form."""
-    yield from domain.counted_in(item.description, form)
+    yield from _counted_in(tx, item.code, form)
     for part in asked_of(item.parts, form):
         if tx.catalogue.counts_once(part.item):
             description = tx.catalogue.get(part.item).description
-            for each in domain.counted_in(description, part.form_of(form, description["form"])):
+            for each in _counted_in(tx, part.item, part.form_of(form, description["form"])):
                 yield Counted(tuple(part.fields.get(name, name) for name in each.answers), each.text)
 
 
@@ -69,12 +76,13 @@ def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict
     """Map the numbers of cases to the other cases that have the same answers. Cases without any are left out. The
     actor must be allowed to see these cases."""
     counted = [case for case in cases if tx.catalogue.counts_once(case.item)]
-    known = store.load(tx.session, [case.number for case in counted]) if counted else {}
+    forms = store.load_forms(tx.session, [case.number for case in counted]) if counted else {}
+    known = {case.number: set(_by_hash(tx, _counted_in(tx, case.item, forms[case.number]))) for case in counted}
     hashes = frozenset[str]().union(*known.values())
     found = store.find(tx.session, hashes, today=filing_day(tx.now), known=counted) if hashes else []
     repeated = {}
     for case in counted:
-        others = [each for each in found if _is_other(each.case, case) and each.hashes & known.get(case.number, set())]
+        others = [each for each in found if _is_other(each.case, case) and each.hashes & known[case.number]]
         if views := [_view(tx, each, []) for each in others if _counts(tx, each)]:
             repeated[case.number] = views[:MAX_SHOWN]
     return repeated
@@ -84,10 +92,14 @@ def _is_other(one: Case, case: Case) -> bool:
     return one.number != case.number and (case.joint is None or one.joint != case.joint)
 
 
+def _by_hash(tx: Transaction, counted: Iterable[Counted]) -> dict[str, tuple[str, ...]]:
+    return {name: each.answers for each in counted for name in tx.ciphers.answers.hashes(each.text)}
+
+
 def _find(
     tx: Transaction, counted: Iterable[Counted], *, but: Sequence[str], joint: Sequence[str] = ()
 ) -> list[dict[str, Any]]:
-    fields_by_hash = {name: each.answers for each in counted for name in tx.ciphers.answers.hashes(each.text)}
+    fields_by_hash = _by_hash(tx, counted)
     if not fields_by_hash:
         return []
     views = []

@@ -48,7 +48,6 @@ _FIND: Final = Prepared(
     ORDER BY c.number DESC
     """,  # noqa: S608 - the names are our own
 )
-_LOAD: Final = text("SELECT number, hashes FROM counted_answers WHERE number = ANY (:numbers) AND hashes <> '{}'")
 _SAVE: Final = Prepared(
     "count_answers",
     """
@@ -119,11 +118,6 @@ def find(
         Duplicate(found[row.number], frozenset(row.hashes), row.valid_until, row.is_current, row.was_approved)
         for row in rows
     ]
-
-
-def load(session: Session, numbers: Collection[str]) -> dict[str, frozenset[str]]:
-    """Return the hashes of these cases. Cases without any are left out."""
-    return {number: frozenset(hashes) for number, hashes in session.execute(_LOAD, {"numbers": list(numbers)})}
 
 
 def save(session: Session, number: str, made_by: str, hashes: Sequence[str]) -> None:

@@ -11,6 +11,7 @@ from chassis.domain.working_days import day_of
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.cases import draft_access
+from services.cases.catalogue import districts
 from services.cases.catalogue.model import Catalogue
 from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.drafts.views import named_in
@@ -38,18 +39,19 @@ OFFERED_BEFORE: Final = timedelta(days=90)
 """The home page offers a renewal this long before the certificate expires."""
 
 
-def get_overview(tx: Transaction, age: int | None) -> Overview:
+def get_overview(tx: Transaction, age: int | None, district: str | None = None) -> Overview:
     """Return `{"waiting", "under_way", "offers"}` for the home page.
 
-    `age` is the person's age in years, if `identity` knows it.
+    `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`.
     """
     whose = whose_of(tx.actor)
-    offered = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
+    named = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
+    offered = {sibling for code in named for sibling in districts.codes_of(tx.catalogue, code)}
     found = store.read_overview(tx.session, whose, limits_of(tx, FEW_UNDER_WAY), tx.catalogue.named_by, offered)
     return {
         "waiting": _waiting(tx, whose, found),
         "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
-        "offers": _offers(tx, age, found) if _is_oneself(tx.actor) else [],
+        "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
     }
 
 
@@ -179,11 +181,11 @@ def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
             yield _entry(domain.DRAFT, tx.catalogue, row["item"], on, **began)
 
 
-def _offers(tx: Transaction, age: int | None, found: Row) -> list[dict[str, Any]]:
+def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list[dict[str, Any]]:
     """Return the items that may be useful for the person, each with the reason. Offers that they have switched off
     are left out."""
-    declined = {row["item"] for row in found["declined"]}
-    offers = [*_ending_later(tx, found), *_fitting(tx, age, found)]
+    declined = {code for row in found["declined"] for code in districts.codes_of(tx.catalogue, row["item"])}
+    offers = [*_ending_later(tx, found), *_fitting(tx, age, found, district)]
     return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
 
 
@@ -197,10 +199,12 @@ def _ending_later(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
             yield _certificate(tx, row) | {"why": domain.BY_END}
 
 
-def _fitting(tx: Transaction, age: int | None, found: Row) -> Iterable[dict[str, Any]]:
+def _fitting(tx: Transaction, age: int | None, found: Row, district: str) -> Iterable[dict[str, Any]]:
     """Yield items that are offered to people of this age, or to people with an approval of certain other items."""
-    taken = store.taken_of(found)
-    for item in tx.catalogue.offered:
+    # the latest application for a service counts in all of its districts
+    by_time = sorted(store.taken_of(found).items(), key=lambda each: each[1].filed_at)
+    taken = {sibling: last for code, last in by_time for sibling in districts.codes_of(tx.catalogue, code)}
+    for item in districts.one_of_each(tx.catalogue, tx.catalogue.offered, district):
         reason = domain.reason_to_offer(item.code, item.description["offered"], age, taken, day_of(tx.now))
         if reason is not None:
             after = {"after_name": tx.catalogue.name_of(reason["after"])} if "after" in reason else {}

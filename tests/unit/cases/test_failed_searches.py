@@ -10,6 +10,7 @@ import pytest
 
 from services.cases.catalogue.listing import list_items
 from services.cases.catalogue.model import Filter
+from services.cases.cross_region.office_directory import Places
 from services.cases.failed_searches import buffer
 from services.cases.service import CasesService
 from tests.support.cases.transactions import SHIPPED
@@ -58,7 +59,7 @@ def test_only_failed_searches_without_personal_data_are_collected(
     ],
 )
 def test_only_searches_of_the_search_page_are_collected(asked: dict[str, Any], collected: dict[Any, int]) -> None:
-    service = cast(CasesService, SimpleNamespace(catalogue=SHIPPED))
+    service = cast(CasesService, SimpleNamespace(catalogue=SHIPPED, city={"directory": None}, places=Places()))
     CasesService.list_items(service, "停车位", **asked)
     assert buffer.drain() == collected
 

@@ -40,6 +40,8 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
     account = await page.call(identity.get_known_facts)
     start = await page.call(cases.get_start, code, account, {}, with_known=True)
     item, params = start["item"], page.request.query_params
+    if not start["drafts"] and not page.district.is_settled(item):
+        return RedirectResponse(f"{page.channel.base}/items/{code}", 303)
     if KIOSK_CHANNEL.name not in item.get("channels", ()):
         link = f"{page.request.app.state.settings.base_url}/items/{code}"
         return page.render("kiosk/elsewhere.html", item=item, qr=inline_svg(link))

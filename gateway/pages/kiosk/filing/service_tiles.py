@@ -11,7 +11,7 @@ from pydantic import AfterValidator
 from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.catalogue_cache import ItemSearch
+from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.web.page import ThisPage
 
 router = APIRouter(prefix="/apply")
@@ -34,7 +34,7 @@ Theme = Annotated[str, Query(max_length=64)]
 
 @router.get("")
 async def show_tiles(page: ThisPage) -> Response:
-    offered = await page.items.offered_at(KIOSK_CHANNEL.name)
+    offered = await page.items.offered_at(KIOSK_CHANNEL.name, page.district.code)
     tiles = offered["popular"][:MAX_TILES]
     return page.render("kiosk/tiles.html", items=tiles, has_more=offered["total"] > len(tiles))
 
@@ -43,10 +43,15 @@ async def show_tiles(page: ThisPage) -> Response:
 async def show_themes(page: ThisPage, theme: Theme = "") -> Response:
     """The page with all themes, or with the tiles of one theme."""
     if theme:
-        search = ItemSearch(theme=theme.replace("\x00", ""), channel=KIOSK_CHANNEL.name, limit=MAX_FOUND)
+        search = ItemSearch(
+            theme=theme.replace("\x00", ""),
+            channel=KIOSK_CHANNEL.name,
+            limit=MAX_FOUND,
+            cards=Cards(page.district.code),
+        )
         found = await page.items.search(search)
         return page.render("kiosk/themes.html", theme=theme, themes=[], found=found)
-    offered = await page.items.offered_at(KIOSK_CHANNEL.name)
+    offered = await page.items.offered_at(KIOSK_CHANNEL.name, page.district.code)
     return page.render("kiosk/themes.html", theme="", themes=offered["themes"], found=None)
 
 
@@ -54,7 +59,7 @@ async def show_themes(page: ThisPage, theme: Theme = "") -> Response:
 async def show_letters(page: ThisPage, typed: Letters = "") -> Response:
     """Show a page on which people search for a service by the first letters of its Chinese name in pinyin. Each letter
     is a link and needs no script."""
-    search = ItemSearch(q=typed, channel=KIOSK_CHANNEL.name, limit=MAX_FOUND)
+    search = ItemSearch(q=typed, channel=KIOSK_CHANNEL.name, limit=MAX_FOUND, cards=Cards(page.district.code))
     # the search needs at least two letters
     found = await page.items.search(search) if len(typed) > 1 else None
     is_full = len(typed) == MAX_LETTERS

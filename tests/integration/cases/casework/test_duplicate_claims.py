@@ -17,6 +17,7 @@ from services.cases.application_payload import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
+from services.cases.drafts.existing_applications import list_existing
 from services.cases.duplicate_claims import commands as duplicate_commands
 from services.cases.duplicate_claims import queries as duplicate_queries
 from services.cases.encryption import AnswerHashes, ciphers_of
@@ -26,6 +27,7 @@ from services.cases.joint_parts import store as joint_parts
 from services.cases.joint_parts.domain import JointCase
 from services.cases.joint_parts.store import PendingPart
 from services.cases.overview import at_counter
+from services.cases.overview.queries import get_overview
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -176,6 +178,42 @@ def test_who_may_not_see_the_other_case_learns_whom_to_ask(city, invoice):
         "region": here["region"],
         "may_open": False,
     }
+
+
+def with_sibling(code, **changes):
+    """Return the shipped items with a copy of one in another district. `changes` apply to the original."""
+    here = SHIPPED.get(code).description
+    there = here | {
+        "code": f"{code}-there",
+        "official_code": "there",
+        "region": "511603",
+        "department": "medical-insurance",
+    }
+    return Catalogue([*SHIPPED.all(), ServiceItem(here | changes), ServiceItem(there)])
+
+
+@pytest.mark.parametrize("changes", [{}, {"online": False, "withdrawn": {}}])
+def test_a_case_in_another_district_counts_even_if_filed_before_this_one_had_the_service(city, invoice, changes):
+    citizen, insurer = Actor(str(uuid.uuid4()), "web"), replace(REGISTRAR, department="medical-insurance")
+    first = city.file(REFUND, citizen, invoice_number=invoice)
+    city.catalogue = with_sibling(REFUND, **changes)
+    (existing,) = city.within(citizen, list_existing, city.catalogue.get(f"{REFUND}-there"))
+    assert (existing["number"], existing["region_name"]["zh-Hans"]) == (first, "四川省广安区")
+    second = city.file(f"{REFUND}-there", invoice_number=invoice)
+    assert (city.duplicates(second, insurer), city.duplicates(first)) == ([first], [second])
+    listed = city.within(insurer, lambda tx: duplicate_queries.find_repeated(tx, [cases.load_case(tx.session, second)]))
+    assert [each["number"] for each in listed[second]] == [first]
+
+
+def test_a_service_is_suggested_once_and_not_after_an_application_in_another_district(city):
+    citizen, city.catalogue = Actor(str(uuid.uuid4()), "web"), with_sibling("elderly-card")
+
+    def offers(district):
+        return [each["item"] for each in city.within(citizen, get_overview, 70, district)["offers"]]
+
+    assert (len(offers(None)), offers("511602"), offers("511603")) == (1, ["elderly-card"], ["elderly-card-there"])
+    city.file("elderly-card", citizen)
+    assert offers("511603") == []
 
 
 def test_parts_of_one_joint_case_are_not_duplicates_of_each_other(city):

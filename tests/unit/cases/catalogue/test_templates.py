@@ -80,7 +80,7 @@ def test_districts_share_a_certificate_and_take_nothing_from_the_demo():
     assert catalogue.issuer_of("residence-permit-card").code == "residence-permit"
     assert catalogue.issuer_of(second.description["result"]["code"]) is first
     assert second.description["conditions"][1]["lacks"] == first.description["result"]["code"]
-    assert second.name["zh-Hans"] == "居住证申领（上城区）"
+    assert second in catalogue.siblings(first)
 
 
 @pytest.mark.parametrize("code", ["residence-permit", "sole-trader", "elderly-card-330106"])

@@ -172,7 +172,7 @@ def test_uncertain_search_result_is_flagged_and_offers_a_prefilled_question() ->
 def test_search_form_keeps_the_theme_filter() -> None:
     rpc, gateway = signed_in({"cases.list_items": {"items": [], "next": None}})
     assert '<input type="hidden" name="theme" value="health">' in gateway.get("/?theme=health").text
-    assert rpc.of("cases.list_items")[0][-1] == "health"
+    assert rpc.of("cases.list_items")[0][8] == "health"
 
 
 def test_my_applications_are_in_three_parts() -> None:

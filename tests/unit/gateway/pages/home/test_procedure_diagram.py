@@ -154,7 +154,8 @@ def test_search_applies_facets_and_shows_did_you_mean() -> None:
     )
     gateway = make_gateway_client(rpc)
     text = gateway.get("/?q=居住正&kind=licence&audience=everybody&online=1&department=civil-affairs&lang=zh-Hant").text
-    assert rpc.of("cases.list_items") == [("居住正", "civil-affairs", "licence", None, 20, None, True, True)]
+    cards = {"cards": {"district": "", "variants": True, "main_item": ""}}
+    assert rpc.of("cases.list_items") == [("居住正", "civil-affairs", "licence", None, 20, None, True, True, cards)]
     assert "居住證" in text
     assert 'value="licence" selected' in text
     assert "checked" in text
