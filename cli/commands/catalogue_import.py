@@ -59,7 +59,8 @@ def import_list(file: tuple[Path, ...], is_dry: bool, columns: Path | None, alwa
             def show(done: int, count: int) -> None:
                 progress.text = report.text("checking service {done:,} of {count:,}", done=done, count=count)
 
-            published = {item.code: item.description for item in cache.published(database).all()}
+            catalogue = cache.published(database)
+            published = {item.code: item.description for item in catalogue.all()}
             directory, is_declared = city_context.read_directory(None)
             read = ListReader(mapping, report, directory if is_declared else None).read(
                 _contents(file), published.values()
@@ -81,7 +82,9 @@ def import_list(file: tuple[Path, ...], is_dry: bool, columns: Path | None, alwa
     else:
         printer.print_readings()
         if is_declared or is_dry:
-            printer.print_new_entries(read.sources, directory, is_declared=is_declared)
+            # until a city declares its directory, its departments are those of its items
+            known = directory if is_declared else city_context.read_directory(catalogue)[0]
+            printer.print_new_entries(read.sources, known, is_declared=is_declared)
         printer.print_outcome(read, plan, published)
         progress.end_log(summary_of(plan))
 

@@ -7,7 +7,7 @@ import html
 import re
 from functools import lru_cache
 from typing import Final
-from unicodedata import category
+from unicodedata import category, normalize
 
 from chassis.util.spreadsheets.cells import folded, word
 
@@ -20,12 +20,13 @@ _BREAK: Final = re.compile(r"<(?:br|/p|/div|/li|/tr)\s*/?>", re.IGNORECASE)
 _TAG: Final = re.compile(r"</?[a-z][a-z0-9:]*(?:\s[^<>]*)?/?>", re.IGNORECASE)
 _NONE: Final = re.compile(
     r"[^\w√×]*(?:|暂?无|没有|空|暂缺|不详|未知|待定|不涉及|不适用|null|none|nan|n/?a|\\n|默认情形|通用(?:情形|材料)|不分情形"
+    r"|#(?:div/0|ref|value|name|num)"
     r"|暂?无需?(?:特殊|特定|前置)?(?:受理|申请|法定|承诺)?(?:情形|条件|限制|门槛|数据|内容|信息|结果|依据|时限|期限|子项)(?:受理|办理|限制)?"
     r"|(?:.{0,12},|[本该此]事项)?(?:暂?无|无[需须]|不需要?)(?:提供|提交)?(?:任何)?(?:申请|申报|办理)?[材资]料)[^\w√×]*"
 )
 _ORDINAL: Final = r"(?:\d{1,2}|[一二三四五六七八九十]{1,3})"
 _NUMBER: Final = rf"(?:[(（]{_ORDINAL}[)）][、.]?|{_ORDINAL}[、.．)）]|[①-⑳])"
-_NUMBERED: Final = re.compile(rf"^(?:{_NUMBER}|[•●*])\s*")
+_NUMBERED: Final = re.compile(rf"^(?:{_NUMBER}|[•●]|\*(?!\*))\s*")
 _DECIMAL: Final = re.compile(r"\d+\.\d{1,3}\D")
 _OUTSIDE_BRACKETS: Final = r"(?![^(（]{0,300}[)）])"
 _SEPARATOR: Final = re.compile(rf"[\n;；^|]{_OUTSIDE_BRACKETS}")
@@ -34,7 +35,7 @@ _SEPARATOR: Final = re.compile(rf"[\n;；^|]{_OUTSIDE_BRACKETS}")
 @lru_cache(maxsize=10_000)
 def plain_text(cell: str) -> str:
     """Return a cell without HTML, control characters and empty lines."""
-    text = _ENTITY.sub(lambda found: html.unescape(f"&{found[1]}"), cell)
+    text = _ENTITY.sub(lambda found: html.unescape(f"&{found[1]}"), normalize("NFC", cell))
     text = _TAG.sub("", _BREAK.sub("\n", _CODE_BLOCK.sub("", text)))
     return "\n".join(filter(None, (UNWRITABLE.sub("", folded(line)) for line in text.splitlines())))
 

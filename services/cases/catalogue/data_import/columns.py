@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from chassis.util import yaml_files
 from chassis.util.spreadsheets.cells import word
+from services.cases.catalogue.data_import.cell_texts import plain_text
 from services.cases.catalogue.data_import.report import Line, Report
 
 IGNORE: Final = "ignore"
@@ -62,7 +63,9 @@ class ColumnMapping:
     def find_column(self, heading: str) -> tuple[int, str] | None:
         """Return the rank and the column of a heading."""
         spelled = word(heading)
-        return (-1, self.columns[spelled]) if spelled in self.columns else known_headings().get(spelled)
+        if spelled in self.columns:
+            return -1, self.columns[spelled]
+        return known_headings().get(spelled.rstrip("0123456789一二三四五六七八九十") if "材料" in spelled else spelled)
 
     def explain(self, column: str, text: str) -> str:
         return self.values[column].get(word(text), text) if column in self.values else text
@@ -108,8 +111,7 @@ def read_mapping(path: Path | None, always: Mapping[str, str], report: Report) -
     given = {column_of(name): value for name, value in parts.get("always", {}).items()}
     given |= {column_of(name, Line("--set", 0)): value for name, value in always.items()}
     report.require_no_errors()
-    given.pop(IGNORE, None)
-    return ColumnMapping(columns, values, given)
+    return ColumnMapping(columns, values, {name: plain_text(text) for name, text in given.items() if name != IGNORE})
 
 
 def label_of(column: str) -> str:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
+from collections.abc import Collection
 from decimal import Decimal
 from typing import Any, Final, TypeVar
 
-from chassis.util.spreadsheets.cells import folded, word
+from chassis.util.spreadsheets.cells import folded, plain_code, word
 from services.cases.catalogue.data_import.cell_texts import fingerprint, is_none, split_materials
 from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
 from services.cases.catalogue.data_import.guides import Guide, numbers_in
@@ -19,12 +20,21 @@ from services.cases.catalogue.data_import.words import SEPARATORS, Words, meanin
 _MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
 _AMOUNT: Final = re.compile(r"(?:¥|人民币)?([0-9]{1,9}(?:\.[0-9]{1,2})?)元?")
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
+_CONDITIONAL: Final = re.compile(
+    r"\((?:如有|若有|如适用|可选|选填|选交|非必[要需须]|(?:仅限|如涉及)[^(),;]*|[^(),;]*(?:[的时者],?还?[需须应]?提[供交]|适用))\)$"
+    r"|^[^(),;]*[的时](?:,还?[需须应]?|还?[需须应])[当要]?(?:同时)?提[供交][^;]*$"
+    r"|^(?:个人)?(?:授权)?委托书(?:原件)?$|^(?:(?:委托)?代[办理]|[被受]委?托)人的?(?:有效|居民)?身份"
+    r"|^其[他它](?:相关|有关)?(?:证明)?[材资]料$"
+)
+"""Matches the name of a material that not everybody has: one with a condition, an agent's, or "other materials"."""
 
 Entry = TypeVar("Entry")
 
 
 class GuideContents:
-    def __init__(self, guide: Guide, words: Words) -> None:
+    def __init__(self, guide: Guide, words: Words, by_material: Collection[str]) -> None:
+        """`by_material` names the tables that have a row for each material."""
+        self._by_material = by_material
         self._head, self._words, self._report = guide.head, words, words.report
         self._rows = sorted(guide.rows, key=lambda row: (not row["order"], numbers_in(row["order"])))
 
@@ -86,7 +96,7 @@ class GuideContents:
         if not fees:
             return 0 if charge == "free" else None, "收费，金额请咨询办理部门。" if charge == "charged" else ""
         written = fees[0][1]
-        found = _AMOUNT.fullmatch("0" if meaning_of("is_fee", written) == "free" else word(written))
+        found = _AMOUNT.fullmatch("0" if meaning_of("is_fee", written) == "free" else word(plain_code(written)))
         if found and len(fees) == 1:
             amount = Decimal(found[1])
             if charge != ("free" if amount else "charged"):
@@ -119,19 +129,15 @@ class GuideContents:
         draft to another document."""
         names: dict[str, str] = {}
         rows: dict[str, list[Row]] = defaultdict(list)
-        listed = [row for row in self._rows if row["material"]]
-        is_only_cell = len({(row["situation"], row["material"]) for row in listed}) == len(
-            {row["situation"] for row in listed}
-        )
-        for row in listed:
-            parts = split_materials(row["material"], is_only_cell=is_only_cell)
+        for row in self._rows:
+            parts = split_materials(row["material"], is_only_cell=row.line.table not in self._by_material)
             if len(parts) > 1:
                 self._report.note_reading(row.line, "material", row["material"], " | ".join(parts))
             for name in parts:
                 code = f"m-{fingerprint(re.sub('[《》]', '', name))}"
                 names.setdefault(code, name)
                 rows[code].append(row)
-        situations = {row["situation"] for row in self._rows} - {""}
+        situations = {row["situation"] for row in self._rows if row["situation"] or row["material"]}
         documents = {code: self._document(name, rows[code], situations) for code, name in names.items()}
         if len(documents) <= _MAX_ENTRIES:
             return documents
@@ -145,7 +151,7 @@ class GuideContents:
         return {code: each for code, each in documents.items() if code not in rest} | {"further-materials": others}
 
     def _document(self, name: str, rows: list[Row], situations: set[str]) -> dict[str, Any]:
-        needs = [self._necessity(row) for row in rows]
+        needs = [self._necessity(row, name) for row in rows]
         needed_in = dict.fromkeys(row["situation"] for row, need in zip(rows, needs, strict=True) if need != "optional")
         is_required = "" in needed_in or (bool(needed_in) and needed_in.keys() == situations)
         only_in = [] if is_required else [*needed_in, *(row["needed_if"] for row in rows)]
@@ -176,11 +182,13 @@ class GuideContents:
             hint=self._text("material_hint", "\n".join(dict.fromkeys(filter(None, hints)))),
         )
 
-    def _necessity(self, row: Row) -> str:
+    def _necessity(self, row: Row, name: str) -> str:
         need = self._words.read(row, "necessity") or self._words.read(row, "is_required")
         if not need:
-            need = "optional" if row["needed_if"] else "required"
-            self._report.note_reading(row.line, "necessity", row["necessity"], labels("necessity")[need])
+            # an officer can ask for a missing material, but nobody can file without a required one that they lack
+            is_conditional = row["needed_if"] or _CONDITIONAL.search(word(name))
+            need = "optional" if is_conditional else "required"
+            self._report.note_reading(row.line, "necessity", name if is_conditional else "", labels("necessity")[need])
         return "may-follow" if self._words.read(row, "may_follow") == "yes" and need == "required" else need
 
 

@@ -187,6 +187,17 @@ class GuideCollector:
                     self._report.note_reading(row.line, column, "", f"{value} (--set)")
 
 
+def tables_by_material(guides: Sequence[Guide]) -> set[str]:
+    """Return the names of the tables in which some service has a row for each of its materials."""
+    found = set()
+    for guide in guides:
+        first: dict[str, str] = {}
+        for row in guide.rows:
+            if row["material"] and first.setdefault(row["situation"], row["material"]) != row["material"]:
+                found.add(row.line.table)
+    return found
+
+
 def numbers_in(text: str) -> list[int]:
     return [int(number) for number in re.findall(r"\d{1,18}", text)]
 

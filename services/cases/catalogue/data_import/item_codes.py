@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -28,8 +28,11 @@ def _names_of(item: Mapping[str, Any]) -> _Names:
 
 def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description]) -> None:
     """Set `code` in each source, and `official_code` where a published item has another code than the list."""
+    variants = Counter(head["item_code"] for head, _ in listed)
     for head, source in listed:
-        source["code"] = _listed_code(head, source["region"])
+        own = _listed_code(head, source["region"])
+        is_only_variant = head["item_code"] and variants[head["item_code"]] == 1 and not head["variant_code"]
+        source["code"] = head["item_code"] if is_only_variant and own not in published else own
     in_list = {source["code"] for _, source in listed}
     unclaimed = {code: each for code, each in published.items() if code not in in_list}
     earlier = _EarlierItems(dict(unclaimed))

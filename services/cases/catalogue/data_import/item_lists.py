@@ -16,7 +16,7 @@ from chassis.util.spreadsheets.cells import ROUNDED
 from contracts.city import Directory, Text
 from services.cases.catalogue.data_import.columns import ColumnMapping, labels
 from services.cases.catalogue.data_import.contents import GuideContents
-from services.cases.catalogue.data_import.guides import Guide, GuideCollector
+from services.cases.catalogue.data_import.guides import Guide, GuideCollector, tables_by_material
 from services.cases.catalogue.data_import.item_codes import assign_codes, assign_services
 from services.cases.catalogue.data_import.region_names import RegionNames
 from services.cases.catalogue.data_import.report import Line, Report
@@ -53,7 +53,8 @@ class ListReader:
         """Read the files, each with its name, as one list. Raise `BrokenList` with all errors."""
         reader = TableReader(self._words.mapping, self._report)
         guides = GuideCollector(self._words).collect([reader.read(name, content) for name, content in files])
-        listed = [(guide.head, source) for guide in guides if (source := self._source(guide))]
+        by_material = tables_by_material(guides)
+        listed = [(guide.head, source) for guide in guides if (source := self._source(guide, by_material))]
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
@@ -68,7 +69,7 @@ class ListReader:
         assign_services(sources, by_code)
         return ReadList(sources, lines, self._report)
 
-    def _source(self, guide: Guide) -> Source | None:
+    def _source(self, guide: Guide, by_material: set[str]) -> Source | None:
         head, errors = guide.head, len(self._report.errors)
         kind = self._kind(head)
         if kind == "enforcement":
@@ -92,7 +93,7 @@ class ListReader:
             "department": department,
             "department_name": department_name,
             "region": region,
-            **GuideContents(guide, self._words).read(),
+            **GuideContents(guide, self._words, by_material).read(),
         }
 
     def _check_names_and_codes(self, head: Row) -> None:

@@ -25,6 +25,8 @@ _CODES: Final = ("item_code", "variant_code", "region", "row_guid", "task_guid",
 _HEADER_ROWS: Final = 20
 """The number of rows in which the header is searched. A title, a date and remarks may stand above it."""
 _WITH_REMARK: Final = re.compile(r"(.+?)[(\[【/](?:单位)?(.+?)[)\]】]?")
+_SUBHEADING: Final = re.compile("[(（]?[一二三四五六七八九十]+[、)）]")
+_APPLICATION: Final = re.compile("[补新申换代开停续]办$")
 _ERROR_PAGE: Final = re.compile(
     r"<!doctype|<html|[45]0[0-4] (?:not found|forbidden|bad gateway|internal|service|gateway)", re.IGNORECASE
 )
@@ -54,7 +56,23 @@ class Table:
     columns: dict[str, int] = field(default_factory=dict)
     twice: set[str] = field(default_factory=set)
     units: dict[str, str] = field(default_factory=dict)
+    more_materials: list[int] = field(default_factory=list)
     rows: list[Row] = field(default_factory=list)
+
+    def choose_columns(self, found: list[tuple[int, str, int]]) -> None:
+        """Take the best heading of each column. `found` has the rank, column and index of all known headings."""
+        ranks: dict[str, int] = {}
+        for rank, column, index in sorted(found):
+            if (
+                ranks.get(column) == rank
+                and column == "material"
+                and self.headings.index(self.headings[index]) == index
+            ):
+                self.more_materials.append(index)
+            elif ranks.get(column) == rank:
+                self.twice.add(column)
+            ranks.setdefault(column, rank)
+            self.columns.setdefault(column, index)
 
     def missing(self, mapping: ColumnMapping) -> list[str]:
         """Return the columns without which this is no list of services."""
@@ -137,12 +155,7 @@ class TableReader:
             limit = (
                 {"promised": "承诺时限", "statutory": "法定时限"}.get(known[1].partition("_")[0], "") if known else ""
             )
-        ranks: dict[str, int] = {}
-        for rank, column, index in sorted(found):
-            if ranks.get(column) == rank:
-                table.twice.add(column)
-            ranks.setdefault(column, rank)
-            table.columns.setdefault(column, index)
+        table.choose_columns(found)
         return table
 
     def _read_rows(self, table: Table, rows: Iterator[table_reader.Row], *, is_text: bool) -> None:
@@ -167,10 +180,11 @@ class TableReader:
                 )
             else:
                 cleaned = {column: text for column, cell in picked.items() if (text := self._clean(line, column, cell))}
-                table.rows.append(Row(line, table.units | cleaned))
+                table.rows += self._rows_of(table, Row(line, table.units | cleaned), cells)
             if max(len(table.rows), len(self._report.skipped) - skipped) > MAX_ROWS:
                 raise BrokenTable(number, self._report.text("more than {count:,} rows; split the list", count=MAX_ROWS))
         columns = {index: column for column, index in table.columns.items()}
+        columns |= dict.fromkeys(table.more_materials, "material")
         self._report.headings[table.line.table] = [
             Heading(folded(plain_text(text))[:60] or f"#{index + 1}", columns.get(index), filled[index])
             for index, text in enumerate(table.headings)
@@ -179,17 +193,32 @@ class TableReader:
         for column in sorted(table.twice.difference(CORE)):
             self._report.warn(table.line, "{column} is there twice; the first one is read", column=label_of(column))
 
+    def _rows_of(self, table: Table, row: Row, cells: list[str]) -> Iterator[Row]:
+        """Yield a row once for each column with a material, such as 材料1 and 材料2."""
+        yield row
+        for index in table.more_materials:
+            if cell := "".join(cells[index : index + 1]).strip():
+                yield Row(row.line, row.cells | {"material": self._clean(row.line, "material", cell)})
+
     def _skips(self, line: Line, picked: dict[str, str], cells: list[str]) -> bool:
         """Return whether this line is no row of the list, and report why."""
         if not picked:
             self._report.skip(line, "it has no text in a column of the list")
         elif any(_ERROR_PAGE.match(picked.get(column, "").strip()) for column in CORE):
             self._report.skip(line, "it is an error page, not a service")
+        elif picked.keys() >= set(CORE) and (self._are_none(picked, *NAMES) or self._are_none(picked, "department")):
+            self._report.skip(line, "its name or its department is only a placeholder")
         elif _is_footer(picked, cells):
             self._report.skip(line, "a total, a signature or a remark")
         else:
             return False
         return True
+
+    def _are_none(self, picked: dict[str, str], *columns: str) -> bool:
+        texts = [
+            self._mapping.always.get(each) or self._mapping.explain(each, picked.get(each, "")) for each in columns
+        ]
+        return any(map(folded, texts)) and all(map(is_none, texts))
 
     def _clean(self, line: Line, column: str, cell: str) -> str:
         text = typed.characters(cell)
@@ -207,17 +236,17 @@ class TableReader:
 
 
 def _is_footer(picked: dict[str, str], cells: list[str]) -> bool:
-    kind = word(picked.get("kind", ""))
-    if re.fullmatch("[0-9]{6,12}", picked.get("region", "").strip()) or (
-        kind in known_words("kind") and not kind.isdigit()
-    ):
+    kind, has_name = word(picked.get("kind", "")), not picked.keys().isdisjoint(NAMES)
+    has_region = re.fullmatch("[0-9]{6,12}", picked.get("region", "").strip())
+    texts = {cell.strip() for cell in cells} - {""}
+    if len(texts) == 1 and has_name and ("department" in picked or _SUBHEADING.match(*texts)):
+        return True
+    if has_name and (has_region or (kind in known_words("kind") and not kind.isdigit())):
         return False
-    # a material or an answer may end like a remark, and a department's name reads like a signature
-    texts = {cell for cell in cells if cell.strip()}
+    # a material or an answer may end like a remark, and a department or 居住证补办 reads like a signature
     is_detail = not picked.keys().isdisjoint(("material", "answer", "fee", "situation"))
-    if (is_detail and (len(texts) > 1 or len(picked) == 1)) or (
-        len(texts) > 1 and picked.keys() >= {"name", "department"}
-    ):
+    is_service = has_name and ("department" in picked or any(map(_APPLICATION.search, texts)))
+    if is_service or (is_detail and (len(texts) > 1 or len(picked) == 1)):
         return is_labelled(cells)
     return is_footer(cells)
 

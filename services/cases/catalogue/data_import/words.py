@@ -29,7 +29,7 @@ class Words:
         """Return the meaning of a cell, or of this `text` in it. An unknown word gets a warning."""
         text = row[column] if text is None else text
         code_list = "day_unit" if column.endswith("_unit") else column
-        meaning = meaning_of(code_list, self.mapping.explain(column, text)) if text else None
+        meaning = meaning_of(code_list, text) if text else None
         if meaning:
             self.report.note_reading(row.line, column, text, labels(code_list)[meaning])
         elif text:
@@ -39,6 +39,8 @@ class Words:
     def read_all(self, row: Row, column: str) -> list[str]:
         """Return the different meanings of a cell with several words."""
         parts = SEPARATORS.split(re.sub(r"""[和及或与\[\]"']""", ",", _REMARK.sub("", row[column])))
+        # a cell with one word was explained when it was read
+        parts = [self.mapping.explain(column, part) for part in parts] if len(parts) > 1 else parts
         return list(dict.fromkeys(filter(None, (self.read(row, column, part) for part in parts))))
 
     def warn_of_unknown(self, row: Row, column: str, text: str) -> None:

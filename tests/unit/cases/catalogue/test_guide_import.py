@@ -93,6 +93,47 @@ def test_materials_in_one_cell(cell, names):
     assert [each["name"] for each in documents_of(source_of({"申请材料": cell}))] == names
 
 
+def test_materials_in_several_columns():
+    assert documents_of(source_of({"材料1": "申请表", "材料2": "", "材料3": "照片"})) == [
+        {"name": "申请表"},
+        {"name": "照片"},
+    ]
+
+
+@pytest.mark.parametrize(
+    ("name", "more", "is_optional"),
+    [
+        ("居住证（外地户籍的需提供）", {}, True),
+        ("租房的，还应提交租赁合同", {}, True),
+        ("授权委托书", {}, True),
+        ("授权委托书", {"材料必要性": "必要"}, False),
+        ("身份证（外国人提供护照）", {}, False),
+        ("残疾人证", {"情形": "导盲犬"}, True),
+    ],
+)
+def test_what_only_some_applicants_have_is_optional(name, more, is_optional):
+    documents = documents_of(source_of({"材料名称": "申请表"}, {"材料名称": name} | more))
+    assert ["optional" in each for each in documents] == [False, is_optional]
+
+
+def test_a_row_of_placeholders_or_an_error_page_does_not_refuse_the_list():
+    changes = ({}, {"事项名称": "无"}, {"实施主体": "/"}, {"事项名称": "404 Not Found"})
+    found = read(listed(*({"实施编码": f"T{at}", "事项类型": "许可"} | each for at, each in enumerate(changes))))
+    assert (list(found.lines), [line.number for line, _ in found.report.skipped]) == (["T0"], [3, 4, 5])
+
+
+def test_a_line_break_splits_no_material_of_a_list_with_a_row_for_each():
+    content = listed({"材料名称": "申请表"}, {"材料名称": "照片"}, {"事项名称": "犬只年检", "材料名称": "免疫\n证明"})
+    assert documents_of(read(content).sources[1]) == [{"name": "免疫 证明"}]
+
+
+def test_subheadings_and_totals_are_no_services():
+    table = [["序号", "事项名称", "区划代码"], ["一、户籍类"] * 3, ["", "居住证补办", ""], ["合计", "", "1023204"]]
+    assert [each["name"] for each in read(text_of(table), region="511602", department="公安局").sources] == [
+        "居住证补办"
+    ]
+
+
 def test_no_material_is_lost_beyond_the_limit():
     documents = documents_of(source_of(*({"材料名称": f"图纸{number}"} for number in range(52))))
     assert documents[49:] == [{"name": "其余材料", "hint": "图纸49；图纸50；图纸51"}]
@@ -218,7 +259,7 @@ def test_ambiguous_codes_are_explained_in_a_file(tmp_path):
     report = read(content).report
     assert [each.text for each in report.headings["list0"] if not each.column] == ["要件"]
     assert "necessity 0" in "".join(report.warnings)
-    columns.write_text("columns: {要件: 材料名称}\nvalues: {necessity: {0: 必要, 1: 非必要}}")
+    columns.write_text("columns: {要件: 材料名称}\nvalues: {necessity: {0: 1, 1: 2}}")
     assert documents_of(read(content, columns=columns).sources[0]) == [
         {"name": "申请表"},
         {"name": "照片", "optional": True},
