@@ -10,7 +10,7 @@ from typing import Any
 import click
 
 from chassis.db.database import Database
-from cli.commands import catalogue_import, catalogue_templates
+from cli.commands import catalogue_import, catalogue_opening, catalogue_templates
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.identity_context import note_change
@@ -32,6 +32,8 @@ def catalogue() -> None:
 
 catalogue.add_command(catalogue_templates.list_templates)
 catalogue.add_command(catalogue_templates.copy_template)
+catalogue.add_command(catalogue_opening.open_items)
+catalogue.add_command(catalogue_opening.close_items)
 catalogue.add_command(catalogue_import.import_list)
 
 

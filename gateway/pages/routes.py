@@ -64,6 +64,7 @@ from gateway.pages.counter import (
 from gateway.pages.counter import message_to_department as counter_message_form
 from gateway.pages.department import (
     case_systems,
+    item_opening,
     letters,
     monthly_findings,
     staff_guide,
@@ -253,6 +254,7 @@ for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uplo
     _add(part.router)
 for page_router in CITY:
     _add(page_router)
+_add(item_opening.router)
 _add(standard_texts.router)
 _add(case_systems.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):

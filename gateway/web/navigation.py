@@ -19,6 +19,7 @@ _WORK: Final = (
     ({"officer"}, "/department/texts", "navigation.texts"),
     ({"officer"}, "/department/bulletins", "navigation.bulletins"),
     ({"officer"}, "/department/letters", "letters.title"),
+    ({"supervisor"}, "/department/items", "opening.title"),
     ({"operator"}, "/operator/staff", "operator.title"),
     ({"operator"}, "/operator/city", "city.title"),
     ({"operator"}, "/operator/texts", "texts.title"),

@@ -55,6 +55,7 @@ from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
 from services.cases.lists.service import ListEntrypoints
 from services.cases.officials.service import OfficialEntrypoints
+from services.cases.opening.service import OpeningEntrypoints
 from services.cases.overview.service import OverviewEntrypoints
 from services.cases.partners.views import hide_ratings
 from services.cases.prefilling.queries import get_known_answers
@@ -96,6 +97,7 @@ class CasesService(
     FindingsEntrypoints,
     OfficialEntrypoints,
     ConsultationEntrypoints,
+    OpeningEntrypoints,
     OverviewEntrypoints,
     ProgressEntrypoints,
     ApplicantContactEntrypoints,

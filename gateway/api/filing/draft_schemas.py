@@ -90,7 +90,7 @@ class ListedDraft(BaseModel):
     )
     is_outdated: bool = Field(description="whether a newer version of the item is published")
     is_withdrawn: bool | None = Field(
-        default=None, description="whether its item was withdrawn. Then it can be neither renewed nor filed"
+        default=None, description="whether its item was closed or withdrawn. Then it can be neither renewed nor filed"
     )
 
 

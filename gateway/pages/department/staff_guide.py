@@ -165,6 +165,12 @@ GROUPS: Final = (
         (
             _at_work("overdue", escalated="work.shown-escalated", give="work.give"),
             _at_work("joins", unassigned="work.shown-unassigned"),
+            Situation(
+                "open-services",
+                "/department/items",
+                "opening.title",
+                {"open": "opening.open", "forms": "opening.forms", "close": "opening.close"},
+            ),
             Situation("improve", "/work/mend", "mend.title", {}),
         ),
     ),

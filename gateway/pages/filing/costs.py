@@ -43,7 +43,7 @@ def costs_in(found: DraftFile, translate: Catalogue) -> Costs | None:
     chosen = [each for each in every if each["is_chosen"]]
     paid = [each for each in chosen if not _is_free(each["fee"])]
     return Costs(
-        lines=[(translate.pick(each["name"]), _in_words(each["fee"], translate)) for each in paid],
+        lines=[(translate.pick(each["name"]), _in_words(each, translate)) for each in paid],
         total=_sum([each["fee"] for each in paid], translate) if len(paid) > 1 else "",
         is_joint=len(every) > 1,
         has_free=len(paid) < len(chosen),
@@ -69,8 +69,10 @@ def _is_free(fee: Mapping[str, Any] | None) -> bool:
     return fee is not None and "amount" in fee and not Decimal(fee["amount"])
 
 
-def _in_words(fee: Mapping[str, Any] | None, translate: Catalogue) -> str:
-    return fee_in_words(fee, translate) if fee else translate("costs.unknown")
+def _in_words(cost: Mapping[str, Any], translate: Catalogue) -> str:
+    if cost["fee"]:
+        return fee_in_words(cost["fee"], translate)
+    return translate.pick(cost.get("fee_note")) or translate("costs.unknown")
 
 
 def _sum(fees: Sequence[Mapping[str, Any] | None], translate: Catalogue) -> str:

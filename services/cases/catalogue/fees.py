@@ -11,6 +11,7 @@ from services.cases.catalogue.model import Catalogue, ServiceItem
 def costs_of(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the fee of the item, or of each part of a joint item. `fee` is None if nobody has published it.
 
+    `fee_note` is what the guide says about a fee without an amount.
     `is_chosen` says whether the answers in `form` include this part. `is_optional` says whether the part depends on the
     answers at all.
     """
@@ -24,6 +25,7 @@ def costs_of(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any]) -
             "item": each.code,
             "name": each.name,
             "fee": each.description.get("fee"),
+            "fee_note": each.description.get("guide", {}).get("fee"),
             "is_chosen": is_chosen,
             "is_optional": is_optional,
         }

@@ -411,12 +411,12 @@ class Catalogue:
 
     @cached_property
     def _issuers(self) -> dict[str, ServiceItem]:
-        """A withdrawn item still counts, because its certificates remain evidence. Copies of a template share their
+        """A closed or withdrawn item counts, as its certificates remain evidence. Copies of a template share their
         kind of result, which ends with the region of the first one: that one stays the issuer."""
         issuers = [
             (item.description["result"]["code"], item)
             for item in reversed(self._items.values())
-            if item.description.get("result", {}).get("electronic") and (item.is_online or item.is_withdrawn)
+            if item.description.get("result", {}).get("electronic") and "form" in item.description
         ]
         return dict(sorted(issuers, key=lambda each: (each[1].is_online, each[0].endswith(f"-{each[1].region}"))))
 
@@ -445,6 +445,10 @@ class Catalogue:
     def districts(self) -> list[str]:
         """The regions between which people choose for some service."""
         return sorted({item.region for item in self._public if len(self.siblings(item)) > 1})
+
+    def is_closed(self, code: str) -> bool:
+        """Return whether a known item takes no applications: it is only a guide, or withdrawn."""
+        return code in self and not self.get(code).is_online
 
     def bundle_of(self, item: ServiceItem) -> dict[str, Any] | None:
         """Return the joint item that has this item as a part, if there is one."""

@@ -26,8 +26,8 @@ def withdraw(
     withdrawn already, only the successor changes. Raise `BrokenCatalogue`."""
     store.lock(session)
     catalogue = cache.load(session)
-    items = _require_items(catalogue, codes)
-    successor = _require_items(catalogue, [successor])[0].code if successor is not None else None
+    items = require_items(catalogue, codes)
+    successor = require_items(catalogue, [successor])[0].code if successor is not None else None
     if errors := list(_errors_of(catalogue, {item.code for item in items}, successor)):
         raise BrokenCatalogue(errors)
     mark = {"successor": successor} if successor else {}
@@ -45,7 +45,7 @@ def restore(session: Session, codes: Collection[str], at: datetime) -> list[str]
     store.lock(session)
     catalogue = cache.load(session)
     restored = {}
-    for item in _require_items(catalogue, codes):
+    for item in require_items(catalogue, codes):
         if item.is_withdrawn:
             description, origin = store.load_last_open(session, item.code)
             # later lists update an imported item again. A release would not know that this version is taken
@@ -74,7 +74,7 @@ def withdrawal_view(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
     return {WITHDRAWN: {"successor": {"item": successor.code, "item_name": successor.name} if successor else None}}
 
 
-def _require_items(catalogue: Catalogue, codes: Iterable[str]) -> list[ServiceItem]:
+def require_items(catalogue: Catalogue, codes: Iterable[str]) -> list[ServiceItem]:
     errors = []
     for code in codes:
         if code not in catalogue:

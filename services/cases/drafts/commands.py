@@ -261,8 +261,8 @@ def _delete(session: Session, draft_id: str, applicant: str, item: str | None = 
 
 def _notify(tx: Transaction, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
     """Notify the person about their draft. A partner is no person, and has no inbox. Both messages invite to apply, so
-    there are none about a withdrawn item."""
-    if roles.is_filer(draft.applicant) or tx.catalogue.is_withdrawn(draft.item):
+    there are none about a closed item."""
+    if roles.is_filer(draft.applicant) or tx.catalogue.is_closed(draft.item):
         return
     notice = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
     outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)

@@ -16,7 +16,7 @@ def listed_view(draft: Any, tx: Transaction) -> DraftSummary:
     """Return what lists show of a draft. `draft` may be the row without the answers.
 
     `is_outdated` says that the draft must be renewed before it can be filed. `filed_as` is a case that the applicant
-    has filed for the same item since. If its item `is_withdrawn`, it can be neither renewed nor filed.
+    has filed for the same item since. `is_withdrawn` says that its item is closed or withdrawn, so it cannot be filed.
     """
     return {
         "id": draft.id,
@@ -30,7 +30,7 @@ def listed_view(draft: Any, tx: Transaction) -> DraftSummary:
         "expires_at": time_view(draft.expires_at),
         "filed_as": draft.filed_as,
         "is_outdated": draft.item in tx.catalogue and tx.open_item(draft.item, draft.item_version) is None,
-        "is_withdrawn": tx.catalogue.is_withdrawn(draft.item),
+        "is_withdrawn": tx.catalogue.is_closed(draft.item),
     }
 
 

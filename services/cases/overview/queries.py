@@ -176,7 +176,7 @@ def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
             changed = time_view(datetime.fromisoformat(row["updated_at"]))
             began = {"draft": row["id"], "channel": row["channel"], "updated_at": changed, "filed_as": row["filed_as"]}
             began["named"] = named_in(tx, row["id"], row["item"], bytes.fromhex(row["content"]))
-            if tx.catalogue.is_withdrawn(row["item"]):
+            if tx.catalogue.is_closed(row["item"]):
                 began["is_withdrawn"] = True
             yield _entry(domain.DRAFT, tx.catalogue, row["item"], on, **began)
 

@@ -87,7 +87,7 @@ def remind_to_apply(tx: Transaction, due: Due) -> None:
     their mother at once, and waits until their father is old enough.
     """
     applicant, item = due.data["applicant"], due.data["item"]
-    if item not in tx.catalogue or tx.catalogue.is_withdrawn(item):
+    if item not in tx.catalogue or tx.catalogue.is_closed(item):
         return
     if cases.has_filed_since(tx.session, applicant, item, start_of(day_of(due.due_at))):
         return
@@ -150,7 +150,7 @@ def remind_of_renewal(tx: Transaction, due: Due) -> None:
     if first is not None and today < first:
         # the certificate is valid for longer than when this was planned
         _schedule_at(tx, RENEWAL, due.key, first)
-    elif tx.catalogue.is_withdrawn(case.item) or cases.has_open(tx.session, case.applicant, case.item):
+    elif tx.catalogue.is_closed(case.item) or cases.has_open(tx.session, case.applicant, case.item):
         # the item may be published again, and a new application may end without a certificate
         _schedule_at(tx, RENEWAL, due.key, today + _RECHECK_AFTER)
     else:

@@ -140,7 +140,7 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
 def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
     item = tx.item(result.item, result.item_version)
     view = result_view(result, content, item, day, issuer_in(tx, result, item))
-    return view | {"renewable_from": None, "may_renew": False} if tx.catalogue.is_withdrawn(result.item) else view
+    return view | {"renewable_from": None, "may_renew": False} if tx.catalogue.is_closed(result.item) else view
 
 
 def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:

@@ -133,6 +133,13 @@ def list_in_use(session: Session) -> list[Row[Any]]:
     return list(session.execute(staff.union(select(tables.clients.c.department, tables.clients.c.hall))))
 
 
+def list_officer_posts(session: Session) -> list[Row[Any]]:
+    """Return each pair of `department` and `hall` in which an officer works or is invited to work."""
+    is_officer = (_ACCOUNT.roles.contains([OFFICER]), ~_ACCOUNT.paused_roles.contains([OFFICER]))
+    found = select(_ACCOUNT.department, _ACCOUNT.hall).where(_IS_LISTED, *is_officer, *IS_OPEN)
+    return list(session.execute(found.distinct()))
+
+
 def list_working(session: Session, role: str, department: str | None, limit: int) -> list[Row[Any]]:
     """Return everybody who works in this role. With `department`, only those who work there. Disabled and closed
     accounts, and paused roles, are left out."""

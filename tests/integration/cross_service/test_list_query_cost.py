@@ -498,6 +498,7 @@ OF_MANY = {"list_known_facts"}
 OF_AREAS = {
     *("list_answers", "list_earlier_files"),
     *("list_made_requests", "list_asked_requests"),
+    "list_department_items",
 }
 """The lists that are tested together with the rest of their area."""
 IN_MEMORY = {"list_items", "list_halls_without", "list_halls_for"}

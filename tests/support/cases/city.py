@@ -23,6 +23,8 @@ class Replica:
 
     def __init__(self, database: Database, **settings: Any) -> None:
         fields: dict[str, Any] = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
+        # a transaction hashes all settings, also those for connections that a test does not make
+        fields = {name: None for name, each in CasesSettings.model_fields.items() if each.is_required()} | fields
         self.database, self.settings = database, CasesSettings.model_construct(**fields)
         self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
 

@@ -70,7 +70,7 @@ PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HA
 KEY_PREFIXES = (
     "counter-next.", "counter-button.", "counter-done.",
     "not-sent.", "stands.", "pause.", "happened.", "way.",
-    "opinion-column.",
+    "opinion-column.", "opening-",
     "cases-filter.", "cases-states.", "case-column.", "due-filter.", "assigned.", "sort.", "figures.",
     "at-work.", "audience.", "level.", "days.", "step-role", "where.",
     "action", "actor", "attempt-error", "channel", "delivery", "department", "ended-by", "event", "heard",

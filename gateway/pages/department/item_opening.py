@@ -1,0 +1,82 @@
+"""The page on which supervisors open their department's services for online filing, and close them."""
+
+from __future__ import annotations
+
+import time
+from typing import Annotated, Any, Final, Literal
+from urllib.parse import quote, urlencode
+
+from fastapi import APIRouter, HTTPException, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput
+from contracts.item_opening import State
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText
+
+HERE: Final = "/department/items"
+router = APIRouter(prefix=HERE)
+
+TABS: Final[dict[str, tuple[State, ...]]] = {
+    "guide": ("guide",),
+    "open": ("open", "long-form", "part"),
+    "no-documents": ("no-documents",),
+    "incomplete": ("missing-limit", "no-source"),
+    "withdrawn": ("withdrawn",),
+}
+MAX_SECONDS: Final = 40
+"""How long one press goes on with further batches. Proxies usually wait for a minute."""
+
+Count = Annotated[int, Query(ge=0, le=1_000_000)]
+PageNumber = Annotated[int, Query(alias="page", ge=1, le=1_000_000)]
+
+
+@router.get("")
+async def list_department_items(
+    page: ThisPage,
+    q: SearchText = "",
+    tab: SearchText = "",
+    number: PageNumber = 1,
+    done: Literal["open", "close"] | None = None,
+    count: Count = 0,
+    left: Count = 0,
+) -> Response:
+    return await _show(page, q, tab, number, done=done, count=count, left=left, fault="")
+
+
+@router.post("")
+async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = "", number: PageNumber = 1) -> Response:
+    """The pressed button is named `open` or `close`. Its value is a code, or `*` for all that the search finds."""
+    posted = await page.form()
+    _ = page.signed_in
+    wish = "open" if "open" in posted else "close"
+    if not (chosen := text_in(posted, wish)[:64]):
+        raise HTTPException(400)
+    code, count, deadline = None if chosen == "*" else chosen, 0, time.monotonic() + MAX_SECONDS
+    while True:
+        try:
+            changed = await page.call(cases.set_items_online, wish == "open", code, q)
+        except InvalidInput as invalid:
+            fault = page.translate("opening.broken", code=invalid.faults[0]["value"][0])
+            return await _show(page, q, tab, number, 422, done=count and wish, count=count, left=0, fault=fault)
+        count += len(changed["codes"])
+        if not changed["left"] or time.monotonic() > deadline:
+            break
+    # under a tab, the row has left the list
+    row = f"#item-{quote(code)}" if code and count and not tab else ""
+    return RedirectResponse(_url(q=q, tab=tab, page=number, done=wish, count=count, left=changed["left"]) + row, 303)
+
+
+async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **outcome: Any) -> Response:
+    found = await page.call(cases.list_department_items, q, TABS.get(tab, ()), number)
+    tabs = {name: sum(found["counts"].get(state, 0) for state in states) for name, states in TABS.items()}
+    tab_of = {state: name for name, states in TABS.items() for state in states}
+    tab = tab if tab in TABS else ""
+    return page.render(
+        "department/item_opening.html", status, found=found, q=q, tab=tab, tabs=tabs, tab_of=tab_of, url=_url, **outcome
+    )
+
+
+def _url(**query: str | int) -> str:
+    return f"{HERE}?{urlencode({name: value for name, value in query.items() if value})}".rstrip("?")

@@ -1,0 +1,1 @@
+"""Opens service guides for online filing, and closes them again."""
