@@ -18,6 +18,7 @@ UNCHECKED_AT_ONCE: Final = 20
 
 PDF, JPEG, PNG, DOCX, OFD = "pdf", "jpeg", "png", "docx", "ofd"
 XLSX, PPTX, MP4 = "xlsx", "pptx", "mp4"
+DOC, XLS = "doc", "xls"
 
 MEDIA_TYPES: Final = {
     PDF: "application/pdf",
@@ -29,6 +30,8 @@ MEDIA_TYPES: Final = {
     XLSX: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     PPTX: "application/vnd.openxmlformats-officedocument.presentationml.presentation",
     MP4: "video/mp4",
+    DOC: "application/msword",
+    XLS: "application/vnd.ms-excel",
 }
 EXTENSIONS: Final = {
     PDF: ("pdf",),
@@ -41,12 +44,21 @@ EXTENSIONS: Final = {
     PPTX: ("pptx",),
     # telephones write the same boxes into .mov
     MP4: ("mp4", "m4v", "mov"),
+    # WPS Office writes the same formats under its own extensions
+    DOC: ("doc", "wps"),
+    XLS: ("xls", "et"),
 }
 """The file name extensions that each type of file may have. A file with another extension gets the first one when
 somebody downloads it."""
 
 DEFAULT_TYPES: Final = (PDF, JPEG, PNG)
 """The types of files that are accepted for a document if the service item names none."""
+
+FORM_TYPES: Final = (DOCX, XLSX)
+"""The further types that are accepted for a document that is a form."""
+LEGACY_TYPES: Final = (DOC, XLS)
+"""The binary formats of `FORM_TYPES`, which forms accept, too. Responses list them in `legacy_types`, because gateways
+of release 0.4 fail on a name in `types` that they do not know."""
 
 PICTURES: Final = (JPEG, PNG)
 ENDINGS_OF_PICTURES: Final = (

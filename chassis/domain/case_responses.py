@@ -173,6 +173,7 @@ class DocumentView(TypedDict):
 
     code: str
     types: list[str]
+    legacy_types: NotRequired[list[str]]
     most: int
     most_bytes: int
     files: list[AttachmentView]

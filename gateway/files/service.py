@@ -26,7 +26,7 @@ from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
-_INTERNAL: Final = ("parts", "extension", "types", "most_bytes", "is_printed", "is_there")
+_INTERNAL: Final = ("parts", "extension", "types", "legacy_types", "most_bytes", "is_printed", "is_there")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +88,7 @@ class Files:
             return public(record)
         record["is_from_page"] = is_from_page
         if only is not None:
-            record["types"] = [each for each in record["types"] if each in only]
+            record["types"] = [each for each in (*record["types"], *record.pop("legacy_types", ())) if each in only]
         max_bytes = min(room, max_upload_bytes(record))
         if actor.is_case_system:
             return await self._take_for_official(form, record, max_bytes, actor)

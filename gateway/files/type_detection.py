@@ -14,10 +14,12 @@ from PIL import Image, UnidentifiedImageError
 
 from contracts.files import (
     ARCHIVES,
+    DOC,
     DOCX,
     ENDINGS_OF_PICTURES,
     EXTENSIONS,
     JPEG,
+    LEGACY_TYPES,
     MAX_BYTES,
     MAX_SENT,
     MEDIA_TYPES,
@@ -27,11 +29,12 @@ from contracts.files import (
     PNG,
     PPTX,
     PRINTABLE,
+    XLS,
     XLSX,
     endings_taken,
     takes_pictures,
 )
-from gateway.files import mp4_validation, zip_validation
+from gateway.files import mp4_validation, ole_validation, sandbox_runner, zip_validation
 from gateway.files.errors import FileRefused
 from gateway.files.pdf import validation
 
@@ -94,8 +97,8 @@ def inspect(
 
     A file without an extension may have any of the types, since it gets the right extension when somebody downloads it.
 
-    The file is read in pieces, and is never unpacked as a whole or decoded in this process. For an encrypted PDF, this
-    waits for the sandboxed subprocess.
+    The file is read in pieces, and is never unpacked as a whole or decoded in this process. For an encrypted PDF and an
+    OLE file, this waits for the sandboxed subprocess.
     """
     digest, length = hashlib.sha256(), 0
     file.seek(0)
@@ -112,7 +115,7 @@ def inspect(
         return None
     if kind not in types:
         raise FileRefused(_wrong_type_code(kind, extension, types))
-    if extension is not None and not _may_be_called(extension, kind):
+    if extension is not None and not _may_be_called(extension, kind, types):
         raise FileRefused("extension")
     return {"media_type": MEDIA_TYPES[kind], "sha256": digest.hexdigest()}
 
@@ -135,7 +138,11 @@ def _wrong_type_code(kind: str, extension: str | None, types: Sequence[str]) -> 
     return "type-archive" if kind == _ARCHIVE or extension in ARCHIVES else "type"
 
 
-def _may_be_called(extension: str, kind: str) -> bool:
+def _may_be_called(extension: str, kind: str, types: Sequence[str]) -> bool:
+    # Word, Excel and WPS open both of their formats under either name, so people do not notice a wrong one
+    for family in ((DOC, DOCX), (XLS, XLSX)):
+        if kind in family and set(family) <= set(types):
+            return extension in endings_taken(family)
     return extension in EXTENSIONS[kind] or (kind in _PICTURES and extension in ENDINGS_OF_PICTURES)
 
 
@@ -152,7 +159,8 @@ def _kind_of(file: IO[bytes], types: Sequence[str]) -> str:
     begins = file.read(validation.BEGINS_WITHIN)
     kind = _kind_by_beginning(begins, types)
     if kind is None:
-        return _unwanted_kind(file, begins)
+        kind = _unwanted_kind(file, begins)
+        return _legacy_kind(file) if kind == _OLD_OFFICE and set(LEGACY_TYPES) & set(types) else kind
     if kind == "zip":
         return _container_of(zip_validation.require_harmless(file))
     if kind == PDF:
@@ -168,8 +176,17 @@ def _kind_of(file: IO[bytes], types: Sequence[str]) -> str:
     return kind
 
 
+def _legacy_kind(file: IO[bytes]) -> str:
+    try:
+        kind = sandbox_runner.call_blocking(ole_validation.require_harmless, file)
+    except FileRefused as error:
+        # the sandbox reports an exceeded limit as a picture that is too large
+        raise FileRefused("broken" if error.reason == "image-size" else error.reason) from error
+    return next((each for each in LEGACY_TYPES if each.encode() == kind), _OLD_OFFICE)
+
+
 def _unwanted_kind(file: IO[bytes], begins: bytes) -> str:
-    """Return the kind of a file that no document accepts, such as an archive. Raise `FileRefused` for an Office file
+    """Return the kind of a file that most documents refuse, such as an archive. Raise `FileRefused` for an Office file
     with a password, since the sender can save it again without one."""
     signature, encrypted = _LOCKED_OFFICE
     if not begins.startswith(signature):

@@ -87,7 +87,8 @@ class Checker:
     def _inspect(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         with self._store.open(file["id"], parts) as reader:
             max_bytes = file.get("most_bytes", MAX_BYTES)
-            found = type_detection.inspect(reader, type_detection.valid_extension(extension), file["types"], max_bytes)
+            types = [*file["types"], *file.get("legacy_types", ())]
+            found = type_detection.inspect(reader, type_detection.valid_extension(extension), types, max_bytes)
             # API clients could always send smaller photos, and go on doing so
             if found and found["media_type"] in _PICTURES and file.get("is_printed") and file.get("is_from_page"):
                 type_detection.require_side(reader, MIN_PHOTO_SIDE)

@@ -53,6 +53,8 @@ objects from other programs. Paper and screens are mostly white, so such a pictu
 _OFFICE = re.compile(r"xl/workbook\.(xml|bin)|word/document[0-9]*\.xml|ppt/presentation\.xml|visio/document\.xml")
 """Matches the names of the main parts of Office documents, by which an embedded document is recognised (ECMA-376, part
 1, 11 to 13)."""
+_MACROS = re.compile(r"vbaproject\.bin$|^xl/macrosheets/|jdedata\.bin$", re.IGNORECASE)
+"""Matches the names of parts with VBA, with Excel 4.0 macros, and with the JavaScript macros of WPS."""
 _IN_MEMORY = 1024 * 1024
 
 
@@ -70,7 +72,7 @@ def require_harmless(file: IO[bytes]) -> set[str]:
 
 
 def require_no_macros(names: set[str]) -> None:
-    if any(name.lower().endswith("vbaproject.bin") for name in names):
+    if any(_MACROS.search(name) for name in names):
         raise FileRefused("macros")
 
 

@@ -45,7 +45,7 @@ class CaseFiling(Body):
     )
     documents: Ids | None = Field(
         default=None,
-        max_length=30,
+        max_length=100,
         description="ids of files that were uploaded to drafts of this item. A list, even an empty one, must be"
         " complete: if a required document is missing, the response is 422. Without a list, documents that are only"
         " needed for the acceptance may follow until then",

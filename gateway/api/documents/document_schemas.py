@@ -37,6 +37,9 @@ class AskedDocument(BaseModel):
         description="the types in which files are kept. If these include jpeg or png, pictures in other formats are"
         " converted"
     )
+    legacy_types: list[str] | None = Field(
+        default=None, description="further types for a form: `doc` (also .wps) and `xls` (also .et)"
+    )
     # the maximum number of files
     most: int
     most_bytes: int = Field(description="the most bytes of a file as it is kept. You may send a larger picture")

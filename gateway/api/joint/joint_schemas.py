@@ -23,7 +23,7 @@ class JointFiling(Body):
     )
     documents: Ids | None = Field(
         default=None,
-        max_length=30,
+        max_length=100,
         description="ids of files that were uploaded to drafts of this item. Each file serves all parts that ask for"
         " it. A list, even an empty one, must be complete: if a required document is missing, the response is 422",
     )

@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.files import FAULTS, PICTURES, accepted, takes_pictures
+from contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
@@ -65,11 +65,12 @@ def described(
     by_code = {each["code"]: each for each in found["asked"]}
     declared_codes = {each["document"] for each in found["declared"] if not each["is_demanded"]}
     printed = printed_in(item)
+    unneeded = {*found.get("fetched", ()), *(code for code in found.get("waived", ()) if code not in errors)}
     shown = []
     for document in item.get("documents", ()):
         files = by_code[document["code"]]["files"] if document.get("code") in by_code else []
-        is_fetched = document.get("code") in found.get("fetched", ())
-        if (document["source"] != "applicant" or is_fetched) and not files and document.get("code") not in also:
+        is_asked = document["source"] == "applicant" and document.get("code") not in unneeded
+        if not is_asked and not files and document.get("code") not in also:
             continue
         code = document["code"]
         shown.append(
@@ -80,6 +81,8 @@ def described(
                 "is_past": document.get("is_past", False),
                 "name": page.translate.pick(document["name"]),
                 "hint": page.translate.pick(document.get("hint")),
+                "blank": document.get("blank"),
+                "sample": document.get("sample"),
                 "is_required": document["required"],
                 "is_missing": code in found["missing"],
                 "may_follow": code in found["may_follow"],
@@ -93,7 +96,7 @@ def described(
                 "is_printed": code == printed,
                 "is_portrait": PORTRAIT in document.get("proofs", ()),
                 "earlier": earlier.get(code, []),
-                "accept": accepted(by_code[code]["types"]),
+                "accept": accepted([*by_code[code]["types"], *by_code[code].get("legacy_types", ())]),
                 "most": by_code[code]["most"],
                 "fault": upload_error_text(code, page) or errors.get(code, ""),
             }
@@ -104,7 +107,8 @@ def described(
 def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:
     """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
     for pictures, since large ones are made smaller."""
-    others = ", ".join(kind.upper() for kind in document["types"] if kind not in PICTURES)
+    names = {DOCX: "Word, WPS", XLSX: "Excel"} if document.get("legacy_types") else {}
+    others = ", ".join(names.get(kind, kind.upper()) for kind in document["types"] if kind not in PICTURES)
     kinds = [translate("document.any-picture")] if takes_pictures(document["types"]) else []
     if others:
         kinds.append(translate("document.up-to", types=others, size=document["most_bytes"] // 2**20))

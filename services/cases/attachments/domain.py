@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from contracts import typed
 from contracts.errors import Fault, InvalidInput
-from contracts.files import DEFAULT_TYPES, MAX_BYTES, MAX_SENT, RESULT_DOCUMENT, RESULT_TYPES
+from contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, MAX_SENT, RESULT_DOCUMENT, RESULT_TYPES
 
 UPLOADING: Final = "uploading"
 RECEIVED: Final = "received"
@@ -29,8 +29,9 @@ COUNTED: Final = (UPLOADING, RECEIVED, CLEAN)
 HANDED_IN: Final = (RECEIVED, CLEAN)
 
 MAX_FILES_PER_DOCUMENT: Final = 10
-MAX_FILES: Final = 30
-MAX_TOTAL_BYTES: Final = 100 * 1024 * 1024
+MAX_FILES: Final = 100
+"""The most files of one draft or case: two for each of the 50 documents that an item may have."""
+MAX_TOTAL_BYTES: Final = 250 * 1024 * 1024
 """The largest total size of the files of one draft or case, in bytes."""
 MAX_UNFILED_BYTES: Final = 300 * 1024 * 1024
 """The largest total size of the files in all drafts of one person, in bytes."""
@@ -125,12 +126,15 @@ class Document:
     may_follow: bool
     source: str
     is_printed: bool = False
+    legacy_types: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> Document:
+        types, is_form = tuple(described.get("accept", DEFAULT_TYPES)), described.get("is_form")
         return cls(
             code=described["code"],
-            types=tuple(described.get("accept", DEFAULT_TYPES)),
+            types=tuple(dict.fromkeys(types + FORM_TYPES)) if is_form else types,
+            legacy_types=LEGACY_TYPES if is_form else (),
             max_files=int(described.get("files", MAX_FILES_PER_DOCUMENT)),
             max_bytes=int(described.get("megabytes", MAX_BYTES // 2**20)) * 2**20,
             is_required=bool(described["required"]),
@@ -190,6 +194,11 @@ def missing(item: Mapping[str, Any], present: Collection[str]) -> Missing:
     later = tuple(each.code for each in required if is_open and each.may_follow)
     now = [each for each in required if each.code not in later]
     return Missing(tuple(each.code for each in now), later, tuple(each.code for each in now if each.by_acceptance))
+
+
+def own_ids(item: Mapping[str, Any]) -> list[str]:
+    """Return the codes of the documents that an identified applicant need not hand in (`Case.is_identified`)."""
+    return [each["code"] for each in item.get("documents", ()) if each.get("is_own_id")]
 
 
 def declarable(item: Mapping[str, Any]) -> list[str]:

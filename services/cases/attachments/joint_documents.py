@@ -99,6 +99,7 @@ def _merge_two(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
         "accept": [kind for kind in types_of(one) if kind in types_of(other)],
         "files": min(each.get("files", attachments.MAX_FILES_PER_DOCUMENT) for each in (one, other)),
         "megabytes": min(each.get("megabytes", MAX_BYTES // 2**20) for each in (one, other)),
+        "is_form": bool(one.get("is_form") and other.get("is_form")),
         "is_printed": one["is_printed"] or other["is_printed"],
         "items": one["items"] + other["items"],
     }

@@ -38,6 +38,7 @@ def to_check_view(attachment: Attachment, document: Document | None) -> dict[str
         "parts": [list(part) for part in attachment.parts],
         "extension": attachment.extension,
         "types": list(document.types if document else DEFAULT_TYPES),
+        "legacy_types": list(document.legacy_types if document else ()),
         "most_bytes": document.max_bytes if document else MAX_BYTES,
         "is_printed": document is not None and document.is_printed,
     }

@@ -5,7 +5,8 @@ import unicodedata
 from typing import Final
 
 _FORM: Final = re.compile(
-    r"(?<![代发仪水电气])表(?![明示演彰决述达面现])|(?:申请|申报|承诺|委托|声明)[书函单]|清单|名册"
+    r"(?<![代发仪水电气])表(?![明示演彰决述达面现])|(?:申请|申报|承诺|委托|声明)(?:[书函]|单(?!位))"
+    r"|清单|名册|申请(?:报告|\W*$)"
 )
 _OWN_ID: Final = re.compile(
     r"(?:申请人|申请人本人|本人)?的?(?:有效)?的?(?:中华人民共和国)?(?:第?二代)?(?:居民)?身份证件?"
@@ -16,7 +17,7 @@ _NUMBERING: Final = re.compile(r"^\W*(?:\d+|[一二三四五六七八九十]+)[.
 
 def is_form(name: str) -> bool:
     """Return whether applicants fill in this material. A wrong yes only allows further file types."""
-    return _FORM.search(name) is not None
+    return _FORM.search(name) is not None and not name.endswith("复印件")
 
 
 def is_own_id(name: str) -> bool:

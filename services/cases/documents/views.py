@@ -37,6 +37,7 @@ def documents_view(
         {
             "code": document.code,
             "types": list(document.types),
+            "legacy_types": list(document.legacy_types),
             "most": document.max_files,
             "most_bytes": document.max_bytes,
             "files": [attachment_view(each) for each in attachments if each.document == document.code],

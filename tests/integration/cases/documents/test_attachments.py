@@ -478,7 +478,7 @@ def test_files_of_several_drafts_are_not_more_than_a_case_takes(hall, monkeypatc
     monkeypatch.setattr(domain, "MAX_FILES_PER_DOCUMENT", 2)
     before = snapshot(hall)
     assert error_pointers(filed(hall, documents=ids)) == ["/documents/identity"]
-    assert error_pointers(filed(hall, documents=ids * 11)) == ["/documents"]
+    assert error_pointers(filed(hall, documents=ids * 34)) == ["/documents"]
     assert snapshot(hall) == before
 
 

@@ -19,7 +19,7 @@ from starlette.responses import StreamingResponse
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ServiceUnavailable
-from contracts.files import DEFAULT_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
+from contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
 from gateway.files import download, zip_validation
 from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.images.thumbnails import thumbnail
@@ -36,7 +36,7 @@ from tests.support.factories import sample_files, videos
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.gateway.fakes import FakeRpc
 
-ALL = tuple(MEDIA_TYPES)
+ALL = tuple(kind for kind in MEDIA_TYPES if kind not in LEGACY_TYPES)
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 ALGORITHMS = ("RC4-40", "RC4-128", "AES-128", "AES-256-R5", "AES-256")
 WHITE = b"\xff" * (3 * 1_240 * 1_754)
