@@ -22,6 +22,8 @@ there, and somebody else has shown their written authority.
 `registry` and `counter` say how the account had been confirmed before that: by the population register, or at a counter
 by a clerk who saw the card.
 """
+IN_PERSON = 3
+"""The level of assurance (`Actor.acr`) of a person whose identity was checked at a counter."""
 _SELF_REGISTERED = re.compile(r"dyn-[0-9a-f]{24}")
 WORK_SCOPE = "cases:work"
 """The scope of a department's own case system. Cases can be assigned to it, as to an officer."""

@@ -190,6 +190,7 @@ class DocumentsView(TypedDict):
     declarable: list[str]
     seen: list[str]
     fetched: list[str]
+    waived: NotRequired[list[str]]
 
 
 class StepsView(TypedDict):

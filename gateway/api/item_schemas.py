@@ -21,6 +21,13 @@ class Fee(BaseModel):
     per: Literal["once", "month", "year", "piece"] | None = Field(default=None, description="what the amount is for")
 
 
+class FormFile(BaseModel):
+    name: str
+    media_type: str
+    length: int
+    path: str = Field(description="where on this server to download it. No token is needed")
+
+
 class ItemDocument(BaseModel):
     """A document that the item asks for. The applicant needs only one of its `proofs`."""
 
@@ -36,6 +43,8 @@ class ItemDocument(BaseModel):
     may_be_declared: bool | None = None
     hint: LanguageText | None = None
     is_form: bool | None = Field(default=None, description="whether it is a form of the office that people fill in")
+    blank: FormFile | None = Field(default=None, description="the office's form to fill in")
+    sample: FormFile | None = Field(default=None, description="a filled-in example of the form")
     is_own_id: bool | None = Field(
         default=None, description="whether it is the applicant's own ID card, which an account of level 3 need not send"
     )

@@ -73,7 +73,15 @@ from gateway.pages.department import (
     webhook_actions,
 )
 from gateway.pages.department import home as department
-from gateway.pages.documents import attachments, evidence, evidence_requests, phone_upload, preview, resumable_uploads
+from gateway.pages.documents import (
+    attachments,
+    blank_forms,
+    evidence,
+    evidence_requests,
+    phone_upload,
+    preview,
+    resumable_uploads,
+)
 from gateway.pages.feedback import (
     common_topics,
     message_form,
@@ -250,6 +258,7 @@ for part in (
     _add(part.router)
 _add(xlsx_exports.router)
 _add(phone_upload.router)
+_add(blank_forms.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in CITY:

@@ -50,5 +50,6 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         system=tx.catalogue.systems.get(item.code),
         partner=filing.partner,
         agents=filing.agents,
+        is_identified=filing.is_identified,
         language=filing.language or (tx.account or {}).get("language"),
     )

@@ -31,6 +31,7 @@ from services.cases.attachments.views import attachment_view
 from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers, notes
+from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.model import ServiceItem
 from services.cases.consultations import queries as consultations
 from services.cases.consultations.commands import may_ask
@@ -147,11 +148,13 @@ def get_case_file(
         {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
         for entry in readable(rows, tx.actor)
     ]
-    described = declaration_rules.described(item.description)
+    described = declaration_rules.described(with_blank_forms(item.description, tx.catalogue.blank_forms))
     evidence = evidence_of(tx, case, form, purpose)
     declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
-    documents = _documents(tx, attached, described, rows, declared, fetched_in(evidence))
+    documents = _documents(
+        tx, attached, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified
+    )
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -243,6 +246,8 @@ def _documents(
     history: Sequence[Any],
     declared: Sequence[Declaration],
     fetched: Collection[str],
+    *,
+    is_identified: bool,
 ) -> DocumentsView:
     """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
 
@@ -250,7 +255,7 @@ def _documents(
     """
     files = [each for each in attached if is_visible(tx, each)]
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
-    return documents_view(described, files, declared, demanded, seen, fetched)
+    return documents_view(described, files, declared, demanded, seen, fetched, is_identified=is_identified)
 
 
 def _requestable_again(

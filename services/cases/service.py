@@ -30,6 +30,7 @@ from services.cases.base import rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
 from services.cases.catalogue import districts, home_page, listing, readiness, withdrawal
+from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.cards import Folding
 from services.cases.catalogue.model import Filter
 from services.cases.city_entrypoints import CityEntrypoints
@@ -176,7 +177,7 @@ class CasesService(
         else:
             with self.transaction() as tx:
                 item = tx.item(code, version)
-        described = joint_documents.shown(catalogue, item)
+        described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
             **issuing_authority.shown_name(self.places, catalogue, item, item.region),

@@ -199,7 +199,7 @@ _HAS_OPEN = text(
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
-    *("language", "partner", "agents"),
+    *("language", "partner", "agents", "is_identified"),
 )
 """The columns that no action writes after the filing. All others may change."""
 _MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)
@@ -253,6 +253,7 @@ class Filing:
     unused_consents: Mapping[str, str] = field(default_factory=dict)
     language: str | None = None
     agents: str | None = None
+    is_identified: bool = False
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
 

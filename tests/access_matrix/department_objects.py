@@ -47,6 +47,9 @@ class OfficeObjects:
         # a post that does not exist, because no site is configured to which bulletins could be posted
         return {"bulletin": _last_segment(page), "file": file, "post": str(uuid.uuid4())}
 
+    def item_forms(self) -> Parameters:
+        return {"code": "elderly-card"}
+
     def standard_text(self) -> Parameters:
         payload = {"texts": {"en": {"title": "Lease", "text": "Please hand in the lease."}}}
         added = self._callers["supervisor"].api.post("/api/v1/standard-texts", json=payload).raise_for_status()

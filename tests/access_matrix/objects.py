@@ -44,6 +44,8 @@ def _method(name: str) -> str:
 def unknown(known: Parameters) -> Parameters:
     """Return parameters that look like the known ones, but name no existing object."""
     found = {name: _unknown(value) for name, value in known.items()}
+    if found == known and "code" in known:
+        found["code"] = "no-such-item"
     assert found != known, f"say how to make an unknown one of {known}"
     return found
 

@@ -60,6 +60,7 @@ objects:
   bulletin: office
   letters: officers
   standard-text: office
+  item-forms: supervisor
   member: operator
   person: clerks officers officer-elsewhere other-officer auditor
   client:
@@ -335,6 +336,8 @@ routes:
   GET /bulletins/{bulletin}: {names: bulletin, may: ""}
   GET /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
   HEAD /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
+  GET /department/items/{code}/forms: {names: item-forms}
+  POST /department/items/{code}/forms: {names: item-forms, sends: {kind: blank}}
   GET /department/texts/{text}: {names: standard-text, may: supervisor}
   POST /department/texts/{text}: {names: standard-text, may: supervisor, sends: {revision: 99, title-en: x, text-en: x}}
   GET /department/texts/{text}/remove: {names: standard-text, may: supervisor}
@@ -405,6 +408,7 @@ open:
   - GET /api/v1/halls/{hall}
   - GET /halls/{hall}
   - GET /items/{code}
+  - GET /items/{code}/forms/{document}/{kind}
   - GET /items/{code}/apply
   - POST /items/{code}/apply
   - POST /items/{code}/confirmation

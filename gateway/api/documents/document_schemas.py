@@ -59,4 +59,7 @@ class Documents(BaseModel):
     declared: list[Declared] = Field(description="documents that the applicant has declared instead of handing them in")
     declarable: list[str] = Field(description="documents that the applicant can still declare while the case is open")
     seen: list[str] = Field(description="documents whose originals staff have seen, so that no file is needed")
+    waived: list[str] | None = Field(
+        default=None, description="documents with `is_own_id` that are not needed, because the applicant has level 3"
+    )
     fetched: list[str] = Field(description="documents that came from their issuer, so that no file is needed")

@@ -3,19 +3,23 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from copy import deepcopy
 from typing import Annotated, Any
 
 from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
+from contracts.actors import IN_PERSON
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.documents.document_schemas import Documents, File
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
+from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
 
 router = make_router("documents")
 
@@ -57,7 +61,12 @@ FORM_OF_CASE["requestBody"]["content"]["multipart/form-data"]["schema"]["propert
 
 @router.get("/drafts/{draft:code}/documents", response_model=Documents)
 async def list_draft_documents(services: Services, actor: CasesActor, draft: Id) -> Response:
-    return JSONResponse(await services.by(actor).call(cases.list_documents, {"draft": draft}))
+    found = await services.by(actor).call(cases.list_documents, {"draft": draft})
+    if "waived" in found and actor.acr >= IN_PERSON:
+        # a `cases` of the previous release does not know this RPC, and waives nothing
+        with suppress(InternalError):
+            found = await services.by(actor).call(cases.list_draft_documents, draft, await account_of(services, actor))
+    return JSONResponse(found)
 
 
 @router.get("/cases/{number:code}/documents", response_model=Documents)

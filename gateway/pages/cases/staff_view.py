@@ -66,6 +66,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     correction = action_forms.correction_of(file, page.translate, posted)
     documents = [_with_views(each, correction) for each in common["documents"] if each["files"]]
     with_files = {each["code"] for each in documents}
+    waived = set(file["documents"].get("waived", ())) - with_files - set(action_forms.requested_documents(file))
     photo = missing_certificate_photo.missing_in(file, page.translate)
     # without the photo or an answer, the page offers to ask for it and not to approve the case
     lost = _lost_basis(file)
@@ -83,6 +84,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),
+        "waived": [name for code, name in action_forms.documents_of(file, page.translate) if code in waived],
         "rows": _rows(common["form"], documents, file, correction),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
         "unanswered": unanswered,

@@ -22,7 +22,7 @@ from contracts.errors import (
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
 from services.cases import store as case_store
 from services.cases import validation
-from services.cases.attachments import domain, joint_documents, result_file, store
+from services.cases.attachments import blank_form_store, domain, joint_documents, result_file, store
 from services.cases.attachments.access import (
     UploadTarget,
     require,
@@ -235,14 +235,18 @@ def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
 
 
 def take_unwanted(tx: Transaction) -> list[str]:
-    """Return ids of attachments whose bytes must be removed: abandoned, expired, refused, or of a deleted draft."""
+    """Return ids of attachments whose bytes must be removed: abandoned, expired, refused, or of a deleted draft.
+    Discarded blanks and samples are among them."""
     _require_platform(tx.actor)
-    return [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, CLEANUP_BATCH_SIZE)]
+    blanks = blank_form_store.list_discarded(tx.session, tx.now, CLEANUP_BATCH_SIZE)
+    return blanks + [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, CLEANUP_BATCH_SIZE)]
 
 
 def forget_attachments(tx: Transaction, ids: list[str]) -> None:
     _require_platform(tx.actor)
-    store.forget(tx.session, [str(uuid.UUID(each)) for each in ids])
+    known = [str(uuid.UUID(each)) for each in ids]
+    store.forget(tx.session, known)
+    blank_form_store.forget(tx.session, known)
 
 
 def _check(tx: Transaction, attachment: Attachment, outcome: dict[str, Any]) -> Attachment:

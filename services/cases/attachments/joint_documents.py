@@ -74,6 +74,8 @@ def merged(items: Iterable[ServiceItem]) -> list[dict[str, Any]]:
                 "is_printed": each["code"] == attachments.printed_in(item.description),
                 "items": [{"item": item.code, "item_name": item.name}],
             }
+            # the parts may be about different people
+            own.pop("is_own_id", None)
             found[each["code"]] = _merge_two(found[each["code"]], own) if each["code"] in found else own
     return list(found.values())
 

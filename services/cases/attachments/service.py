@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.attachments import begin_upload, move_file, result_file, reusable_files
+from services.cases.attachments import begin_upload, blank_forms, move_file, result_file, reusable_files
 from services.cases.attachments import commands as attachment_commands
 from services.cases.attachments import queries as attachment_queries
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
@@ -22,3 +22,8 @@ class AttachmentEntrypoints(CasesBase):
     take_unchecked = rpc_in_transaction(attachment_commands.take_unchecked)
     take_unwanted = rpc_in_transaction(attachment_commands.take_unwanted)
     forget_attachments = rpc_in_transaction(attachment_commands.forget_attachments)
+    list_blank_forms = rpc_in_transaction(blank_forms.list_blank_forms)
+    get_blank_form = rpc_in_transaction(blank_forms.get_blank_form)
+    begin_blank_form = rpc_in_transaction(blank_forms.begin_blank_form)
+    attach_blank_form = rpc_in_transaction(blank_forms.attach_blank_form)
+    remove_blank_form = rpc_in_transaction(blank_forms.remove_blank_form)

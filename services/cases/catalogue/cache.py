@@ -13,6 +13,7 @@ from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from contracts.errors import NotFound
 from services.cases.catalogue import publishing, store, yaml_loader
+from services.cases.catalogue.blank_forms import load_blank_forms
 from services.cases.catalogue.interning import InternPool
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.time_slices import sliced
@@ -101,7 +102,9 @@ def load(
     contents = sliced(content for batch in batches for content in store.load_versions(session, batch))
     items = [ServiceItem(pool.intern(content) if pool else content) for content in contents]
     shown = [*(cached[each] for each in published if each in cached), *items]
-    return Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)))
+    catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)))
+    catalogue.blank_forms = load_blank_forms(session)
+    return catalogue
 
 
 def systems_of(items: Iterable[ServiceItem], chosen: Mapping[str, store.ChosenSystem]) -> dict[str, str]:

@@ -348,6 +348,7 @@ class Catalogue:
         self._public = [item for item in self._items.values() if not item.is_withdrawn]
         self.referrals = referrals
         self.systems = systems
+        self.blank_forms: Mapping[tuple[str, str], Mapping[str, Any]] = {}
         self.declared_names: Mapping[str, dict[str, str]] = {}
         self.revision = revision
         self._index: Ranking | None = None

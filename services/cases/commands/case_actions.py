@@ -184,6 +184,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     save_corrected(tx, case, form)
     prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)
+    prefilling.update_identified(tx, case, item, form)
     return ended
 
 

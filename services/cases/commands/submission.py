@@ -14,6 +14,7 @@ from services.cases.attachments import commands as attachments
 from services.cases.commands.application_checks import prepare_filing
 from services.cases.declarations import commands as declaration_commands
 from services.cases.documents import from_registries
+from services.cases.documents.outstanding_requests import waived_in
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence as draft_evidence
 from services.cases.evidence import consent
@@ -22,6 +23,7 @@ from services.cases.filing import file_case
 from services.cases.idempotency import case_filed_with, is_repeat, require_key, require_repeat
 from services.cases.locking_and_history import require_case
 from services.cases.prefilling import commands as prefilling
+from services.cases.prefilling.own_id import is_identified
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, unused_view
@@ -47,6 +49,8 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
         requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
         unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)
         filing = replace(filing, unused_consents=unused)
+    if filing.partner is None and is_identified(tx, item, form):
+        filing = replace(filing, is_identified=True)
     filed = file_case(tx, filing, draft)
     if filed is None:
         before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
@@ -61,6 +65,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     prefilling.save_mismatches(tx, case.number, item, form)
     usable = [each for each in filing.consents if each not in filing.unused_consents]
     fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
+    fetched_codes |= waived_in(case, item.description)
     attachments.require_documents(
         tx.session, filing, item.description, number=case.number, is_whole=is_whole, fetched=fetched_codes
     )

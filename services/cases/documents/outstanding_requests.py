@@ -126,7 +126,7 @@ def lacking(tx: Transaction, listed: Sequence[Case], rows: Iterable[Mapping[str,
     has to be a file.
     """
     items = {case.number: tx.item(case.item, case.item_version).description for case in listed}
-    provided: dict[str, set[str]] = {case.number: set() for case in listed}
+    provided = {case.number: waived_in(case, items[case.number]) for case in listed}
     for row in rows:
         number, document = row["number"], row["document"]
         if not (row["is_seen"] and document == attachment_rules.printed_in(items[number])):
@@ -152,17 +152,22 @@ def require_seen(session: Session, case: Case, item: Mapping[str, Any], details:
     if details.seen is None:
         return
     known = {*details.seen, *(each.document for each in details.missing if each.document)}
-    lacking = [code for code in list_unseen(session, case.number, item) if code not in known]
+    lacking = [code for code in list_unseen(session, case, item) if code not in known]
     if lacking:
         raise InvalidInput([Fault(pointer=f"/seen/{code}", rule="original", value=code) for code in lacking])
 
 
-def list_unseen(session: Session, number: str, item: Mapping[str, Any]) -> list[str]:
+def waived_in(case: Case, item: Mapping[str, Any]) -> set[str]:
+    return set(attachment_rules.own_ids(item)) if case.is_identified else set()
+
+
+def list_unseen(session: Session, case: Case, item: Mapping[str, Any]) -> list[str]:
     """Return the documents of one case that the applicant still has to provide.
 
     For these, there is neither a file, an original that staff have seen, nor a declaration, and they are not fetched.
     """
-    provided = attachments.list_handed_in(session, number) | store.list_seen(session, number)
+    number = case.number
+    provided = attachments.list_handed_in(session, number) | store.list_seen(session, number) | waived_in(case, item)
     provided |= declaration_rules.active_documents(declarations.list_of_case(session, number))
     provided |= from_registries.of_case(session, number, item["documents"])
     lacking = attachment_rules.missing(item, provided)

@@ -36,7 +36,9 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
         files = attachments.list_of_case(tx.session, tx.ciphers.files, case.number)
         files = [each for each in files if access.is_visible(tx, each)]
         fetched_codes = from_registries.of_case(tx.session, case.number, item["documents"])
-        return documents_view(item, files, *declared_and_demanded, seen, fetched_codes)
+        return documents_view(
+            item, files, *declared_and_demanded, seen, fetched_codes, is_identified=case.is_identified
+        )
     upload_target = access.require_target(tx, target)
     if upload_target.joint is not None:
         access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.CASE)

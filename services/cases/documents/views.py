@@ -20,10 +20,13 @@ def documents_view(
     demanded: Collection[str] = (),
     seen: Collection[str] = (),
     fetched: Collection[str] = (),
+    *,
+    is_identified: bool = False,
 ) -> DocumentsView:
     """Return the documents of an application: each one with its files, and the codes of those that are missing.
 
-    `declared` are the declarations that replace documents. Documents in `fetched` are not missing.
+    `declared` are the declarations that replace documents. Documents in `fetched` are not missing, and neither is the
+    ID card of an applicant who `is_identified`.
 
     In the result, `declarable` has the documents that may still be declared. Documents that staff have `demanded`, or
     whose originals they have `seen`, are not among them.
@@ -31,8 +34,10 @@ def documents_view(
     present = {each.document for each in attachments if each.status in domain.HANDED_IN}
     # the photo that a certificate shows has to be a file
     originals = set(seen) - {printed_in(item)}
-    lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched))
-    settled = present.union(demanded, seen, fetched, (each.document for each in declared))
+    own_ids = domain.own_ids(item)
+    waived = own_ids if is_identified else []
+    lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched, waived))
+    settled = present.union(demanded, seen, fetched, waived, (each.document for each in declared))
     document_views: list[DocumentView] = [
         {
             "code": document.code,
@@ -44,7 +49,7 @@ def documents_view(
         }
         for document in domain.documents_of(item).values()
     ]
-    return {
+    view: DocumentsView = {
         "asked": document_views,
         "missing": list(lacking.now),
         "may_follow": list(lacking.later),
@@ -54,3 +59,6 @@ def documents_view(
         "seen": sorted(seen),
         "fetched": sorted(fetched),
     }
+    if own_ids:
+        view["waived"] = waived
+    return view

@@ -10,6 +10,7 @@ from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
 from services.cases.catalogue import districts
+from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.fees import costs_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions.views import unmet_conditions_in
@@ -23,6 +24,7 @@ from services.cases.drafts.views import draft_view, listed_view, named_in
 from services.cases.duplicate_claims.queries import list_typed
 from services.cases.evidence import domain, fetchable_documents
 from services.cases.evidence.views import fetched_in
+from services.cases.prefilling.own_id import is_identified
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 from services.cases.workflow.states import CLERK, COUNTER, SUBMITTED
@@ -57,7 +59,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
-    description = joint_documents.described(tx.catalogue, item, answers)
+    description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
     offered = fetchable_documents.described(tx, description)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
@@ -70,7 +72,12 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     return {
         "draft": draft_view(draft, tx),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),
-        "documents": documents_view(description, files, fetched=fetched_in(registry_documents)),
+        "documents": documents_view(
+            description,
+            files,
+            fetched=fetched_in(registry_documents),
+            is_identified=is_identified(tx, item, answers, draft.sources),
+        ),
         "faults": validation.errors_in(answers, item.validator),
         "registers": registry_documents,
         "hindrances": unmet_conditions_in(tx, item, answers),

@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from chassis.domain.case_responses import SavedDraft
+from chassis.domain.case_responses import DocumentsView, SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
@@ -19,6 +19,12 @@ class DraftEntrypoints(CasesBase):
     list_drafts = rpc_of_filer(draft_queries.list_drafts)
     get_draft = rpc_of_filer(draft_queries.get_draft)
     save_draft = rpc_of_filer(prefill_invalidation.save_draft)
+
+    @rpc
+    def list_draft_documents(self, draft: str, account: dict[str, Any] | None) -> DocumentsView:
+        """Return the documents as a filing with this `account` would ask for them (`prefilling.own_id`)."""
+        with self.transaction(account=account) as tx:
+            return draft_queries.get_draft(tx, draft)["documents"]
 
     @rpc
     def begin_draft(

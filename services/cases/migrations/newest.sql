@@ -162,6 +162,20 @@ CREATE TABLE attachments (
     CONSTRAINT attachments_status_check CHECK ((status = ANY (ARRAY['uploading'::text, 'received'::text, 'clean'::text, 'refused'::text, 'abandoned'::text])))
 );
 
+CREATE TABLE blank_forms (
+    id uuid NOT NULL,
+    item text NOT NULL,
+    document text NOT NULL,
+    kind text NOT NULL,
+    name text NOT NULL,
+    added_by text NOT NULL,
+    part text,
+    length integer,
+    media_type text,
+    sha256 text,
+    discard_at timestamp with time zone
+);
+
 CREATE TABLE calendar_in_force (
     id boolean DEFAULT true NOT NULL,
     revision integer NOT NULL,
@@ -301,6 +315,7 @@ CREATE TABLE cases (
     appointment_on date,
     reach text,
     agents text,
+    is_identified boolean DEFAULT false NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1104,7 +1119,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0088');
+INSERT INTO alembic_version VALUES ('0089');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1141,6 +1156,9 @@ ALTER TABLE ONLY alembic_version
 
 ALTER TABLE ONLY attachments
     ADD CONSTRAINT attachments_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY blank_forms
+    ADD CONSTRAINT blank_forms_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY calendar_in_force
     ADD CONSTRAINT calendar_in_force_pkey PRIMARY KEY (id);
@@ -1424,6 +1442,8 @@ CREATE INDEX attachments_unchecked ON attachments USING btree (created_at) WHERE
 CREATE INDEX attachments_unfiled ON attachments USING btree (applicant) WHERE ((number IS NULL) OR (status = 'uploading'::text));
 
 CREATE INDEX attachments_unwanted ON attachments USING btree (expires_at) WHERE ((status = ANY (ARRAY['abandoned'::text, 'uploading'::text, 'refused'::text])) OR ((number IS NULL) AND (draft IS NULL)));
+
+CREATE UNIQUE INDEX blank_forms_attached ON blank_forms USING btree (item, document, kind) WHERE (discard_at IS NULL);
 
 CREATE INDEX case_history_acts ON case_history USING btree (actor_subject, at) WHERE (event = ANY (ARRAY['case.accepted'::text, 'case.provisionally-accepted'::text, 'case.not-accepted'::text, 'case.correction-requested'::text, 'case.photo-requested'::text, 'case.suspended'::text, 'case.resumed'::text, 'case.step-finished'::text, 'case.approved'::text, 'case.refused'::text, 'case.delegated'::text, 'case.handed-back'::text, 'case.transferred'::text, 'case.passed-on'::text, 'case.papers-received'::text, 'case.papers-returned'::text, 'case.delivered'::text, 'case.reopened'::text, 'case.result-revoked'::text, 'case.declaration-checked'::text, 'case.closed'::text]));
 

@@ -13,7 +13,9 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.joint_parts import store as joint_store
 from services.cases.prefilling import store
 from services.cases.prefilling.account_mismatches import find_differing
+from services.cases.prefilling.own_id import is_about_account
 from services.cases.transaction import Transaction
+from services.cases.workflow.case import Case
 
 
 def save_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
@@ -47,6 +49,12 @@ def update_mismatches(
         asked = _asked_of_applicant(tx, joint, item.code)
         found = [field for field in found if field in asked]
     store.save_differing(tx.session, joint or number, item.code, found)
+
+
+def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    """Ask for the ID card after all if a corrected form names somebody else."""
+    if case.is_identified and not (tx.account and is_about_account(item, answers, tx.account)):
+        store.clear_identified(tx.session, case.number)
 
 
 def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:

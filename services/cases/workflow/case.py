@@ -41,6 +41,8 @@ class Case:
     `agents` are the accounts of the guardians and agents who have acted for the applicant in this case, separated by
     spaces. A trigger on the history adds them.
 
+    `is_identified` says that the applicant's own ID card is not needed (`services.cases.prefilling.own_id`).
+
     `appointment_on` is the day of the site visit, the hearing or the like for which the case is suspended. The history
     has the rest of the appointment.
 
@@ -90,6 +92,7 @@ class Case:
     appointment_on: date | None = None
     reach: str | None = None
     agents: str | None = None
+    is_identified: bool = False
 
     @property
     def is_with_system(self) -> bool:
