@@ -21,16 +21,22 @@ if TYPE_CHECKING:
 
 _TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint"}
 """The targets to which pictures can belong (draft, case or joint case). Each has the name by which `cases` knows it."""
+_MAX_NAMED: Final = 8
+"""The most documents that the ticket of a draft names. With more, its QR code would be too dense to scan."""
 
 
 @dataclass(frozen=True, slots=True)
 class UploadTicket:
     """Says what a phone that has scanned the QR code may do: upload pictures to the draft or case in `target`, for the
-    documents with the codes in `document_codes`. `session` is the secret of the kiosk's session."""
+    documents with the codes in `document_codes`, or for all if it is empty. `session` is the secret of the kiosk's
+    session."""
 
     session: str
     target: dict[str, str]
     document_codes: tuple[str, ...]
+
+    def covers(self, document: str) -> bool:
+        return not self.document_codes or document in self.document_codes
 
     def encrypt(self, cipher: CookieCipher) -> str:
         ((kind, name),) = self.target.items()
@@ -64,17 +70,19 @@ def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[
     if not document_codes:
         return None
     ((kind, name),) = target.items()
+    if kind == "draft" and len(document_codes) > _MAX_NAMED:
+        document_codes = ()
     ticket = UploadTicket(page.signed_in.secret, {_TARGETS[kind]: name}, document_codes)
     state = page.request.app.state
     encrypted = ticket.encrypt(state.ticket_cipher)
     # browsers never send the fragment of a URL
     qr = inline_svg(f"{state.settings.base_url}/bring#{encrypted}")
-    return PhoneCode(qr, encrypted, checksum_of(documents, document_codes))
+    return PhoneCode(qr, encrypted, checksum_of(documents, ticket))
 
 
-def checksum_of(documents: Iterable[Mapping[str, Any]], document_codes: Sequence[str]) -> str:
+def checksum_of(documents: Iterable[Mapping[str, Any]], ticket: UploadTicket) -> str:
     """Return a checksum of the files of these documents. It changes with each new file, and reveals nothing about
     them."""
-    files = [file for each in documents if each["code"] in document_codes for file in each["files"]]
+    files = [file for each in documents if ticket.covers(each["code"]) for file in each["files"]]
     states = sorted(f"{file['id']} {file['status']}" for file in files)
     return hashlib.sha256(" ".join(states).encode()).hexdigest()[:16]

@@ -21,7 +21,7 @@ from contracts.files import PICTURES
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
-from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, document_names
+from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
@@ -56,7 +56,7 @@ async def take_picture(page: ThisPage, document: str) -> Response:
     form = FileForm(page.request)
     await form.begin()
     ticket = UploadTicket.decrypt(page.request.app.state.ticket_cipher, str(form.fields.get(TICKET, "")))
-    if document not in ticket.document_codes:
+    if not ticket.covers(document):
         raise NotFound("document", document)
     actor = await _actor_of(page, ticket)
     files: Files = page.request.app.state.files
@@ -78,7 +78,7 @@ async def poll_uploads(page: ThisPage) -> Response:
     if visitor is None:
         raise SessionEnded
     found = await page.rpc.by(visitor.actor).call(cases.list_documents, ticket.target)
-    return JSONResponse({"mark": checksum_of(found["asked"], ticket.document_codes)})
+    return JSONResponse({"mark": checksum_of(found["asked"], ticket)})
 
 
 async def _ticket_of(page: Page) -> UploadTicket:
@@ -108,6 +108,9 @@ async def _documents_fragment(
     item = found.get("item") or {"name": found["item_name"], "documents": found["asked_documents"]}
     names = document_names(item, page.translate)
     portraits = [each.get("code") for each in item.get("documents", ()) if PORTRAIT in each.get("proofs", ())]
+    codes = ticket.document_codes or [
+        each["code"] for each in described(item, found["documents"], page) if each["is_picture"]
+    ]
     documents = [
         {
             "code": each["code"],
@@ -118,6 +121,6 @@ async def _documents_fragment(
             "is_portrait": each["code"] in portraits,
         }
         for each in found["documents"]["asked"]
-        if each["code"] in ticket.document_codes
+        if each["code"] in codes
     ]
     return page.render("documents/phone_upload_documents.html", status=status, item=item, papers=documents)
