@@ -3,15 +3,16 @@ characters."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import accumulate, chain, islice
 from typing import Final
 
 from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
 
-from services.cases.catalogue.search.entries import Entry, Spoken
+from services.cases.catalogue.search.entries import Entry
 from services.cases.catalogue.search.tokenizer import is_chinese
 
 SIMILAR: Final = 30.0
@@ -39,34 +40,44 @@ def corrected(core: str, words: Sequence[str], is_known: Callable[[str], bool]) 
     return " ".join(right) if right != query_words else ""
 
 
-@dataclass(frozen=True, slots=True)
+class Column:
+    """Texts that are scanned as one string, which is many times faster than a loop over thousands of them."""
+
+    def __init__(self, texts: list[str]) -> None:
+        self.texts = texts
+        self._all = "\n".join(texts)
+        self._ends = list(accumulate(len(text) + 1 for text in texts))
+
+    def containing(self, piece: str) -> Iterator[int]:
+        """Yield the numbers of the texts that contain the piece."""
+        offset = self._all.find(piece)
+        while offset >= 0:
+            number = bisect_right(self._ends, offset)
+            yield number
+            offset = self._all.find(piece, self._ends[number])
+
+
 class Titles:
     """Chinese names and keywords in characters and in pinyin, each with the position of its entry."""
 
-    positions: list[int]
-    spoken: list[Spoken]
-    written: list[str]
-    joined: list[str]
-
-    @classmethod
-    def of(cls, entries: Mapping[int, Entry]) -> Titles:
-        titles = [(position, spoken) for position, entry in entries.items() for spoken in entry.spoken]
-        every = [spoken for _, spoken in titles]
-        return cls(
-            [position for position, _ in titles],
-            every,
-            [spoken.text.folded.replace(" ", "") for spoken in every],
-            [spoken.joined for spoken in every],
-        )
+    def __init__(self, entries: Mapping[int, Entry]) -> None:
+        self.positions = [position for position, entry in entries.items() for _ in entry.spoken]
+        self.spoken = [spoken for entry in entries.values() for spoken in entry.spoken]
+        self.written = Column([spoken.text.folded.replace(" ", "") for spoken in self.spoken])
+        self.joined = Column([spoken.joined for spoken in self.spoken])
+        self.initials = Column([spoken.initials for spoken in self.spoken])
+        self._by_first_letter: dict[str, list[int]] = {}
+        for number, title in enumerate(self.written.texts):
+            self._by_first_letter.setdefault(title[0], []).append(number)
 
     def within(self, core: str) -> dict[int, float]:
         """Return the scores of entries whose whole title is part of the query."""
         letters = core.replace(" ", "")
         scores: dict[int, float] = {}
-        for position, title, spoken in zip(self.positions, self.written, self.spoken, strict=True):
-            if title in letters:
-                score = SIMILAR * spoken.text.weight * len(title) / len(letters)
-                scores[position] = max(scores.get(position, 0.0), score)
+        for number in (number for letter in set(letters) for number in self._by_first_letter.get(letter, ())):
+            if (title := self.written.texts[number]) in letters:
+                position, weight = self.positions[number], self.spoken[number].text.weight
+                scores[position] = max(scores.get(position, 0.0), SIMILAR * weight * len(title) / len(letters))
         return scores
 
     def alike(self, core: str) -> tuple[dict[int, float], str]:
@@ -78,15 +89,14 @@ class Titles:
             self._alike(letters, self.joined, _MIN_SPOKEN_SCORE) if len(letters) > 4 and letters.isalpha() else ({}, "")
         )
 
-    def _alike(self, letters: str, titles: list[str], min_score: float) -> tuple[dict[int, float], str]:
-        # aligning is slow, and a similar title has a piece of the query: a character, or a third of the pinyin
+    def _alike(self, letters: str, titles: Column, min_score: float) -> tuple[dict[int, float], str]:
+        # aligning is slow, so only the titles with the most pieces of the query are compared
         size = 1 if is_chinese(letters) else min(max(2, len(letters) // 3), _PINYIN_PIECE)
-        has_piece = re.compile("|".join(letters[at : at + size] for at in range(0, len(letters) - size + 1, size)))
+        pieces = dict.fromkeys(letters[at : at + size] for at in range(0, len(letters) - size + 1, size))
+        shared = Counter(chain.from_iterable(map(titles.containing, pieces)))
         # a title much shorter than the query matches only by chance
-        shortest = len(letters) - 1
-        candidates = {
-            at: title for at, title in enumerate(titles) if len(title) >= shortest and has_piece.search(title)
-        }
+        fitting = (at for at, _ in shared.most_common() if len(titles.texts[at]) + 1 >= len(letters))
+        candidates = {at: titles.texts[at] for at in sorted(islice(fitting, _MAX_MATCHES))}
         found = process.extract(
             letters, candidates, scorer=fuzz.partial_ratio, score_cutoff=min_score, limit=_MAX_MATCHES, processor=None
         )

@@ -95,7 +95,7 @@ class Index:
                 for gram in (*grams(folded), *filterfalse(str.isascii, folded), *_meanings_in(folded)):
                     self._postings[gram][position] = weight
         self._words = sorted(gram for gram in self._postings if gram.isascii())
-        self._titles = fuzzy_match.Titles.of(entries)
+        self._titles = fuzzy_match.Titles(entries)
         self._rarest = math.log(len(entries) + 2)
 
     def search(self, query: str, *, only_literal: bool = False) -> Found:

@@ -34,13 +34,13 @@ def match_pinyin(titles: Titles, core: str) -> Alike:
     sought = "".join(syllables(letters)) if is_whole else letters
     scores: dict[int, float] = {}
     best, meant = 0.0, ""
-    for position, spoken in zip(titles.positions, titles.spoken, strict=True):
-        if sought in spoken.joined or sought in spoken.initials:
-            score, at = _sounds(spoken, sought, is_whole)
-            if score > scores.get(position, 0.0):
-                scores[position] = score
-                if score > best:
-                    best, meant = score, _same_sound(spoken, at, len(letters))
+    for number in sorted({*titles.joined.containing(sought), *titles.initials.containing(sought)}):
+        position, spoken = titles.positions[number], titles.spoken[number]
+        score, at = _sounds(spoken, sought, is_whole)
+        if score > scores.get(position, 0.0):
+            scores[position] = score
+            if score > best:
+                best, meant = score, _same_sound(spoken, at, len(letters))
     return Alike(scores, meant if is_whole else "")
 
 

@@ -60,7 +60,7 @@ class Ranking:
         """Return the results of both indexes, the better ones first. Guesses are left out if the other index has an
         answer."""
         curated = self._curated.search(query)
-        is_understood = bool(named or (curated.is_literal and curated.answering))
+        is_understood = bool(named) or curated.is_literal
         imported = self._imported.search(query, only_literal=is_understood)
         is_spelt_right = bool(named) or (imported.is_literal and imported.coverage == 1)
         if curated.meant and is_spelt_right and curated.positions[0] not in named:
