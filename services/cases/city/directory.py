@@ -10,6 +10,7 @@ from typing import Any, Final
 from chassis.domain import department_codes, places_file
 from contracts.city import Department, Directory, OpeningHours, Region, Text
 from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.time_slices import sliced
 from services.cases.city import texts
 from services.cases.city.store import Version
 from services.cases.cross_region.office_directory import listed_name
@@ -48,7 +49,7 @@ def _shipped() -> Directory:
 def departments_of(catalogue: Catalogue, others: Iterable[str] = ()) -> dict[str, Text | None]:
     """Return the departments that items use and the `others`, with the name that an item has for them."""
     found: dict[str, Text | None] = {}
-    for item in catalogue.all():
+    for item in sliced(catalogue.all()):
         # a set for each of 100,000 signposts would take time and memory
         handling = sorted(item.departments) if "steps" in item.description else ()
         for code in (item.department, item.authority, *handling):

@@ -34,6 +34,7 @@ HELPS: Final = 1.1
 `HELPS` for referrals to other offices, which have a phone number.
 """
 
+_APPLY: Final = re.compile("申[请领办]|^办")
 _REMARK: Final = re.compile("[(（][^()（）]*[)）]")
 LEVELS: Final = ("village", "township", "county", "municipal", "provincial", "national")
 
@@ -97,7 +98,7 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
     name = fold(_REMARK.sub("", description["name"]["zh-Hans"]))
     keywords = (without_question_words(fold(word)) for word in description.get("keywords", {}).get("zh-Hans", ()))
     # some lists have pieces of the name, or several words in one, as their everyday words
-    words = (word for word in keywords if word not in texts[0].folded and " " not in word)
+    words = (word for word in keywords if _APPLY.sub("", word) not in texts[0].folded and " " not in word)
     return Entry(
         code=description["code"],
         texts=texts,

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.search.entries import KEYWORD, NAME, Entry
+from services.cases.catalogue.search.entries import Entry
 from services.cases.catalogue.search.intents import variants_asked_for, variants_in, without_variants
 from services.cases.catalogue.search.query_coverage import content_of
 from services.cases.catalogue.search.query_synonyms import Piece, pieces
@@ -41,7 +41,6 @@ class _Name:
     subject: tuple[Piece, ...]
     length: int
     variants: frozenset[str]
-    weight: float
 
 
 class OfficialNames:
@@ -54,8 +53,7 @@ class OfficialNames:
                 for term in {*folded, *(piece.meaning for piece in subject if piece.meaning)}:
                     self._postings[term].append(len(self._names))
                 length = sum(len(piece.text) for piece in subject)
-                variants, weight = entry.variants or variants_in(folded), NAME if folded == entry.names[0] else KEYWORD
-                self._names.append(_Name(position, folded, subject, length, variants, weight))
+                self._names.append(_Name(position, folded, subject, length, entry.variants or variants_in(folded)))
 
     def closeness(self, folded: str) -> dict[int, float]:
         """Return how close entries' names are to the query, up to 1. Names that lack a part of it are left out."""
@@ -77,7 +75,7 @@ class OfficialNames:
                 if unasked := name.variants - variants:
                     # one service often replaces and renews a card, but looking something up is always another one
                     score *= 0.9 if variants and "look-up" not in unasked else _OTHER_VARIANT
-                found[name.position] = max(score * name.weight, found.get(name.position, 0.0))
+                found[name.position] = max(score, found.get(name.position, 0.0))
         return found
 
     def _required(self, asked: Iterable[Piece]) -> Iterator[set[int]]:

@@ -20,6 +20,8 @@ _CLOSE: Final = 0.4
 """The closeness from which an imported entry comes before those that only contain the query."""
 _FEW: Final = 5
 """An entry with exactly the name that was typed is among this many best ones."""
+_GOOD_GUESS: Final = 0.5
+"""A curated entry that covers this much of a query as typed comes before an imported one that needs a correction."""
 _CLEARLY_MORE: Final = 0.3
 """How much more of a query an imported entry must cover than a curated one, to come first without being named."""
 
@@ -75,6 +77,8 @@ class Ranking:
 def _is_better(imported: Found, curated: Found) -> bool:
     if not (imported.positions and curated.positions):
         return not curated.positions
+    if imported.meant and not curated.meant and curated.coverage >= _GOOD_GUESS:
+        return False
     if bool(curated.answering) != bool(imported.answering):
         return bool(imported.answering)
     return imported.coverage > curated.coverage + _CLEARLY_MORE
