@@ -79,7 +79,8 @@ class _TextLoader(yaml_files.StrictLoader):
 
 def read_mapping(path: Path | None, always: Mapping[str, str], report: Report) -> ColumnMapping:
     """Read the file of `--columns`, and add the values of `--set`. Raise `BrokenList`."""
-    line, parts = Line(path.name if path else "", 0), {}
+    line = Line(path.name if path else "", 0)
+    parts: Any = {}
     try:
         parts = yaml_files.read(path, _TextLoader) if path else {}
     except ValueError as error:

@@ -239,7 +239,7 @@ def _is_footer(picked: dict[str, str], cells: list[str]) -> bool:
     kind, has_name = word(picked.get("kind", "")), not picked.keys().isdisjoint(NAMES)
     has_region = re.fullmatch("[0-9]{6,12}", picked.get("region", "").strip())
     texts = {cell.strip() for cell in cells} - {""}
-    if len(texts) == 1 and has_name and ("department" in picked or _SUBHEADING.match(*texts)):
+    if len(texts) == 1 and has_name and ("department" in picked or any(map(_SUBHEADING.match, texts))):
         return True
     if has_name and (has_region or (kind in known_words("kind") and not kind.isdigit())):
         return False
