@@ -54,7 +54,8 @@ _LOAD: Final = text(
 def content_of(city: City) -> str:
     """Return the document that announces a city."""
     entries: Mapping[str, Any] = city["directory"]
-    directory = {kind: _with_only(entries[kind], names) for kind, names in _FIELDS.items()} | {"referrals": []}
+    directory = {kind: _with_only(entries[kind], names) for kind, names in _FIELDS.items()}
+    directory["referrals"] = []
     site = {name: value for name, value in city["site"].items() if name != "privacy_notice"}
     return json.dumps({"directory": directory, "site": site}, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
 

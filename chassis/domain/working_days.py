@@ -28,6 +28,9 @@ class Calendar(Protocol):
 
     def knows(self, year: int) -> bool: ...
 
+    def __hash__(self) -> int:
+        """Calendars are keys of caches."""
+
 
 class Weekdays:
     """A calendar in which every day from Monday to Friday is a working day. It is used in tests and if no better

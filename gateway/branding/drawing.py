@@ -75,8 +75,10 @@ def logo_icon(file: IO[bytes], colour: str, side: int, is_maskable: bool) -> byt
     corners = {logo.getpixel((x, y)) for x in (0, logo.width - 1) for y in (0, logo.height - 1)}
     corner = corners.pop()
     # a logo on a background of its own would be a box in a box
-    is_filled = not corners and isinstance(corner, tuple) and corner[3] == 255
-    background = f"#{bytes(corner).hex()}" if is_filled else colour if _is_light(logo) else "#ffffff"
+    if not corners and isinstance(corner, tuple) and corner[3] == 255:
+        background = f"#{bytes(corner).hex()}"
+    else:
+        background = colour if _is_light(logo) else "#ffffff"
     scale = side * (_SAFE_ZONE / math.hypot(*logo.size) if is_maskable else 0.84 / max(logo.size))
     sized = logo.resize((math.ceil(logo.width * scale), math.ceil(logo.height * scale)), Image.Resampling.LANCZOS)
     return _png(_centred(sized, (side, side), background).convert("RGB"))

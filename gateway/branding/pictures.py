@@ -6,6 +6,7 @@ import asyncio
 import base64
 from collections.abc import AsyncIterator
 from io import BytesIO
+from pathlib import Path
 from typing import Any, Final
 
 from contracts.files import JPEG, PNG
@@ -17,8 +18,8 @@ from gateway.files.sandbox_runner import Task
 from gateway.files.virus_scanner import Scanner
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases
-from gateway.web.templates import STATIC
 
+_SHIPPED_ICON: Final = Path(__file__).parents[1] / "static" / "icons" / "app-512.png"
 MAX_UPLOAD_BYTES: Final = 10 * 2**20
 CLEANERS: Final[dict[str, Task]] = {"logo": drawing.clean_logo, "picture": drawing.clean_place_picture}
 """The pictures of the site settings, each with the task that re-encodes an upload."""
@@ -82,8 +83,9 @@ class SitePictures:
             return await sandbox_runner.call(task, lambda: BytesIO(logo), colour, *_ICONS.get(name, ()))
         if name not in _ICONS:
             return None
-        shipped = STATIC / "icons" / "app-512.png"
-        return await sandbox_runner.call(drawing.default_icon, lambda: shipped.open("rb"), colour, _ICONS[name][0])
+        return await sandbox_runner.call(
+            drawing.default_icon, lambda: _SHIPPED_ICON.open("rb"), colour, _ICONS[name][0]
+        )
 
     async def _stored(self, digest: str) -> bytes:
         return base64.b64decode(await self._rpc.call(cases.get_city_picture, digest))

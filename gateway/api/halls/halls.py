@@ -10,8 +10,9 @@ from chassis.domain.places import contact_of
 from contracts import city as directory
 from gateway import city
 from gateway.api.authentication import Services
-from gateway.api.item_schemas import HallContact, LanguageText
+from gateway.api.item_schemas import HallContact
 from gateway.api.router_factory import make_router
+from gateway.api.schemas import LanguageText
 from gateway.usecases.halls import HallCalendars, calendars_of, departments_at, find_hall, map_url_of
 
 router = make_router("halls", "/halls")

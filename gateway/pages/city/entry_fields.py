@@ -86,7 +86,8 @@ def shipped_of(kind: Kind, entry: Entry) -> Entry:
 
 def texts_of(kind: Kind, entry: Entry, language: str) -> dict[str, str]:
     """Return what the form of an entry shows, by the names of its fields. An empty entry is a new one."""
-    shown, texts = shipped_of(kind, entry) | entry, {}
+    shown = shipped_of(kind, entry) | entry
+    texts: dict[str, str] = {}
     for field in FIELDS[kind]:
         if not (field.is_fixed and entry):
             texts |= _texts_of(field, shown.get(field.name), language)

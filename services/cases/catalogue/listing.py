@@ -87,7 +87,7 @@ def list_items(
         listed["regions"] = [(region, name_of(region)) for region in catalogue.districts]
         chosen = nearest(catalogue.districts, folding.district)
         listed["district_name"] = name_of(chosen) if chosen else None
-    response = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
+    response: dict[str, Any] = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
     response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
     if halls is not None and not cursor:
         response["elsewhere"][0]["halls"] = halls

@@ -72,7 +72,7 @@ _END = text(
 )
 
 
-def list_staff(session: Session, subjects: Collection[str] | None = None) -> list[Row[Any]]:
+def list_staff(session: Session, subjects: Collection[str] | None = None) -> list[Row[*tuple[Any, ...]]]:
     """Return all accounts with a role, or those among `subjects`. `phone` and `email` are blind indexes."""
     if subjects is None:
         return list(session.execute(text(_STAFF)))

@@ -364,6 +364,8 @@ def problems_with(monkeypatch, parts):
         "manual_repairs.find",
         "wrongly_issued_results.find",
         "external_logins.read",
+        "places_file.find",
+        "new_platform.find",
     ):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
     return [found for found in command._find() if found.state == State.WRONG]

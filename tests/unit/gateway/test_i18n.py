@@ -97,7 +97,7 @@ KEY_PREFIXES = (
     "served.", "said-in.", "reason.", "about.", "mark.", "rated-places.name-", "bursts.burst-", "rating.held-",
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
     "help.", "privacy.", "accessibility.", "staff-guide.",
-    "entries.",
+    "entries.", "checklist.step.", "checklist.setting.",
     "costs.per-", "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
