@@ -535,6 +535,8 @@ services:
       # `doctor` says whether alerts reach somebody
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}
+      # invitations say when they expire
+      ONEHALL_TIME_ZONE: ${ONEHALL_TIME_ZONE:-}
       # `city` reads the directory that is in force
       ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
       ONEHALL_MESSAGE_DEPARTMENT: ${ONEHALL_MESSAGE_DEPARTMENT:-}

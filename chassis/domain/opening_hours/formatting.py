@@ -14,14 +14,14 @@ WEEKDAYS: Final = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Satu
 MONTHS: Final = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 _WORDS: Final = {
-    "working": ("工作日", "工作日", "Working days"),
+    "working": ("工作日", "工作天", "Working days"),
     "holidays": ("法定节假日", "法定節假日", "Public holidays"),
     "every day": ("每天", "每天", "Every day"),
     "except holidays": ("（法定节假日除外）", "（法定節假日除外）", " (except public holidays)"),
     "all day": ("24小时", "24小時", "24 hours"),
     "all year": ("全年", "全年", "All year"),
     "closed": ("暂停办理：", "暫停辦理：", "Closed: "),
-    "week": ("周", "週", ""),
+    "week": ("周", "星期", ""),
     "to": ("至", "至", " to "),
     ",": ("、", "、", ", "),
     ";": ("；", "；", "; "),

@@ -22,7 +22,7 @@ _MONTH_NAME: Final = rf"({'|'.join(MONTHS).lower()})[a-z]*\.?"
 _ENGLISH: Final = {
     r"except (?:on )?(?:public )?holidays": "节假日除外",
     r"(?:public )?holidays": "节假日",
-    r"working days|weekdays": "工作日",
+    r"working days|weekdays|工作天": "工作日",
     r"weekends?": "周末",
     r"every day|daily": "每天",
     r"all year": "全年",

@@ -499,6 +499,7 @@ OF_AREAS = {
     *("list_answers", "list_earlier_files"),
     *("list_made_requests", "list_asked_requests"),
     "list_department_items",
+    *("list_staff_for_sheet", "list_invited_staff"),
 }
 """The lists that are tested together with the rest of their area."""
 IN_MEMORY = {"list_items", "list_halls_without", "list_halls_for"}

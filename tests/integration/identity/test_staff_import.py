@@ -296,3 +296,13 @@ def test_guessing_codes_is_rate_limited(driver):
                 password_reset.open_link(driver.as_call(), "abcd-efgh-jkmn")
     finally:
         request_context.client_ip.reset(token)
+
+
+@pytest.mark.parametrize("read", [queries.list_for_sheet, queries.count_invited])
+def test_lists_of_staff_need_one_statement_for_any_number_of_people(office, driver, read):
+    office.save(*SHEET)
+    with driver.database.transaction() as session:
+        read(session)
+        with counting(driver.database) as statements:
+            assert len(read(session)) > 1
+    assert len(statements) == 1
