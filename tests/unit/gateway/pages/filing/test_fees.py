@@ -127,3 +127,7 @@ def test_the_amount_of_a_fee_is_shown_once(fee: dict[str, Any], words: str) -> N
     item = shipped().get("sole-trader").description | {"fee": fee}
     _, gateway = signed_in({"cases.get_item": item})
     assert f"<dd>{words}</dd>" in gateway.get("/items/sole-trader", headers=EN).text
+
+
+def test_a_fee_without_an_amount_has_the_words_of_the_guide() -> None:
+    assert costs_of(part(None, "dog", fee_note={"en": "By weight"})).lines == [("dog", "By weight")]

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 import html
 import re
+import uuid
 from typing import Any
 
 import pytest
 import yaml
 
 from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.home.guide_prose import paragraphs
 from gateway.pages.home.procedure_diagram import limit_in_words
+from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation.item_rules import _ITEM_SCHEMA
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
+from tests.support.gateway.sessions import signed_in
 
 REGION = {"zh-Hans": "四川省广安市广安区", "zh-Hant": "四川省廣安市廣安區", "en": "Guang'an District, Sichuan"}
 WHOLE = ["birth-registration", "elderly-card", "medical-reimbursement", "residence-permit", "sole-trader"]
@@ -94,3 +98,76 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         ("ProvisionalAcceptance", schema["provisional_acceptance"]),
     ):
         assert {*described[name]["properties"]} == {*part["properties"]}, name
+
+
+def guide(**more: Any) -> dict[str, Any]:
+    """Return an imported guide that is not open, and has neither a fee, time limits nor a legal basis."""
+    source = {"code": "dog", "generated": True, "name": "养犬登记", "department": "police", "region": "511603"}
+    return compile_source(source | more, online=False)[0]
+
+
+@pytest.mark.parametrize(
+    ("base", "ask"),
+    [
+        ("", "/messages/new?item=dog"),
+        ("/app", "/messages/new?item=dog"),
+        ("/hall/visit", "/hall/visit/message?item=dog"),
+        ("/kiosk", "oh-qr"),
+    ],
+)
+def test_a_guide_says_what_it_knows_in_every_channel_and_is_never_free(base: str, ask: str) -> None:
+    words = {"conditions": "有固定住所", "place": "东风路5号", "hours": "周一上午", "phone": "020-34121084"}
+    item = guide(guide=words, documents={"shot": {"name": "<b>免疫证明"}})
+    page = make_gateway_client(FakeRpc({"cases.get_item": item})).get(f"{base}/items/dog?lang=zh-Hans").text
+    read = text_of(page)
+    assert [
+        each for each in (*words.values(), "<b>免疫证明", "多少钱 未公布", "多久有结果 未公布") if each not in read
+    ] == []
+    assert not re.search("免费|不收费|/items/dog/apply", page)
+    assert ask in page
+
+
+def test_without_a_place_in_the_guide_the_directory_says_where_to_go() -> None:
+    office = {"address": "思源大道1号", "phone": "0826-5550100", "hours": "周一至周五"}
+    item = guide() | {"contacts": {"office": office, "halls": [office | {"code": "centre", "name": "市民中心"}]}}
+    read = text_of(make_gateway_client(FakeRpc({"cases.get_item": item})).get("/items/dog?lang=zh-Hans").text)
+    assert [read.count(each) for each in (*office.values(), "市民中心", "没有列出材料")] == [1] * 5
+
+
+def test_all_chinese_on_an_english_page_is_marked() -> None:
+    words = {"conditions": "1.年满18周岁；2.住在A&B小区", "phone": "请拨020-34121084（工作日）"}
+    item = guide(guide=words, documents={"shot": {"name": "免疫证明", "optional": True}}, legal_basis="《养犬条例》")
+    gateway = make_gateway_client(FakeRpc({"cases.get_item": item}))
+    page = gateway.get("/items/dog?lang=en").text
+    main = page.partition("<h1")[2].partition("</main>")[0]
+    assert "住在A&amp;B小区" in main
+    assert re.findall("[一-鿿]+", re.sub('lang="zh-Hans">[^<]*', "", main)) == []
+    assert "<title>养犬登记 – " in page
+    assert 'lang="zh-Hans">养犬' not in gateway.get("/items/dog?lang=zh-Hans").text
+
+
+def test_long_prose_is_split_at_its_numbers_and_folded_without_loss() -> None:
+    assert paragraphs("条件：1.面积：2.5亩；（二）有住所") == (["条件：", "1.面积：2.5亩；", "（二）有住所"], [])
+    shown, folded = paragraphs("申请人应当有固定住所。" * 60)
+    assert (len(shown), "".join(shown + folded)) == (15, "申请人应当有固定住所。" * 60)
+
+
+def test_a_question_about_a_service_goes_to_its_own_region() -> None:
+    listed = {"items": [guide(region="511602")], "facets": {"department": [{"code": "police", "name": "公安局"}]}}
+    rpc, gateway = signed_in(
+        {"cases.get_item": guide(), "cases.list_items": listed, "rating.write_message": {"id": "1"}}
+    )
+    form = gateway.get("/messages/new?item=dog&lang=zh-Hans").text
+    assert all(each in form for each in ("关于“养犬登记”", 'value="police" selected', 'name="item" value="dog"'))
+    gateway.post(
+        "/messages/new", data={"kind": "question", "text": "要带狗吗？", "department": "police", "item": "dog"}
+    )
+    assert rpc.of("rating.write_message")[0][1] == {"department": "police", "region": "511603"}
+
+
+def test_a_draft_of_a_closed_service_says_what_happened() -> None:
+    found = {"draft": {"item": "dog", "is_withdrawn": True}}
+    _, gateway = signed_in({"cases.get_item": guide(), "cases.get_draft": found})
+    page = gateway.get(f"/drafts/{uuid.uuid4()}?lang=zh-Hans", headers={"Accept": "text/html"}).text
+    assert "部门已关闭这项服务的网上申请" in page
+    assert "/items/dog#where" in page

@@ -1,0 +1,50 @@
+"""The page on which supervisors open and close services."""
+
+from __future__ import annotations
+
+import re
+from typing import get_args
+
+from contracts.errors import InvalidInput
+from contracts.item_opening import State
+from tests.support.gateway.sessions import signed_in
+
+SUPERVISOR = ["officer", "supervisor"]
+ROW = {
+    "name": {"zh-Hans": "养犬登记"},
+    "main_item": None,
+    "region": "511602",
+    "missing": ["statutory_days"],
+    "documents": 2,
+}
+FOUND = {
+    "items": [ROW | {"code": state, "state": state, "has_forms": state == "guide"} for state in get_args(State)],
+    "counts": dict.fromkeys(get_args(State), 1),
+    "page": 1,
+    "pages": 2,
+}
+
+
+def test_each_row_has_its_button_or_its_reason() -> None:
+    _, gateway = signed_in({"cases.list_department_items": FOUND}, roles=SUPERVISOR)
+    page = gateway.get("/department/items?lang=en&q=dog").text
+    assert re.findall('name="open" value="(.*?)"', page) == ["*", "guide", "no-documents"]
+    assert re.findall('name="close" value="(.*?)"', page) == ["*", "open"]
+    assert re.findall("/department/items/(.*?)/forms", page) == ["guide"]
+    assert "The statutory time limit is missing" in page
+    assert not re.search("no-source|long-form|missing-limit|no-documents", re.sub("<[^>]*>", "", page))
+    assert "?q=dog&amp;page=2" in page
+
+
+def test_one_press_opens_all_batches_of_a_search() -> None:
+    batches = [{"codes": ["a", "b"], "left": 1}, {"codes": ["c"], "left": 0}]
+    rpc, gateway = signed_in({"cases.set_items_online": lambda *_: batches.pop(0)}, roles=SUPERVISOR)
+    assert gateway.post("/department/items", data={"close": ""}).status_code == 400
+    assert "count=3" in gateway.post("/department/items?q=dog", data={"open": "*"}).headers["location"]
+    assert rpc.of("cases.set_items_online") == [(True, None, "dog")] * 2
+
+
+def test_a_service_that_fails_a_check_is_named() -> None:
+    broken = InvalidInput([{"pointer": "/code", "rule": "known", "value": ["dog"]}])
+    _, gateway = signed_in({"cases.list_department_items": FOUND, "cases.set_items_online": broken}, roles=SUPERVISOR)
+    assert "The service dog has failed a check" in gateway.post("/department/items?lang=en", data={"open": "*"}).text
