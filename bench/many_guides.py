@@ -76,9 +76,7 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
     _wait_for_catalogue(city, database)
     since = {"since": datetime.now(UTC)}
 
-    command = [sys.executable, "-m", "cli", "catalogue", "import", str(guides)]
-    run = partial(subprocess.run, command, env=os.environ | city.environment, stdout=subprocess.DEVNULL, check=True)
-    yield from _beside_filings("import", run, demo, city, database)
+    yield from _beside_filings("import", partial(_import, city, guides), demo, city, database)
     with database.transaction() as session:
         rows = session.execute(_LIST, since).all()
     codes = [row.code for row in rows if row.has_documents]
@@ -96,6 +94,13 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
         store.increment_revision(session)
     _wait_for_catalogue(city, database)
     yield Result("memory of cases with six districts, more", f"{_memory(city) - baseline:.0f} MB", "150 MB")
+
+
+def _import(platform: Platform, guides: Path) -> None:
+    command = [sys.executable, "-m", "cli", "catalogue", "import", str(guides)]
+    done = subprocess.run(command, env=os.environ | platform.environment, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise RuntimeError(done.stderr[-500:])
 
 
 def _open(database: Database, codes: Sequence[str]) -> None:
