@@ -1,5 +1,5 @@
 // For the form and the receipt at the counter: puts the cursor into the first question without an answer, adds a
-// checkbox that ticks all documents, and a button that prints.
+// checkbox that ticks all required documents, and a button that prints.
 "use strict";
 
 (() => {
@@ -9,7 +9,7 @@
 
   const every = document.getElementById("every-paper");
   if (every) {
-    const papers = [...form.querySelectorAll("[name=seen]")];
+    const papers = [...form.querySelectorAll("[name=seen]:not([data-optional])")];
     every.addEventListener("change", () => { papers.forEach((paper) => { paper.checked = every.checked; }); });
     papers.forEach((paper) => {
       paper.addEventListener("change", () => { every.checked = papers.every((each) => each.checked); });

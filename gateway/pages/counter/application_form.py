@@ -172,7 +172,11 @@ async def _refused(
 
 def _ticks_in(posted: FormData) -> Ticks:
     ticks = Ticks.posted(posted)
-    return replace(ticks, seen=_documents_in(posted)) if EVERY_DOCUMENT in posted else ticks
+    return (
+        replace(ticks, seen=[*dict.fromkeys((*_documents_in(posted), *ticks.seen))])
+        if EVERY_DOCUMENT in posted
+        else ticks
+    )
 
 
 def _documents_in(posted: FormData) -> list[str]:
@@ -299,7 +303,7 @@ def _page(
     cases with the same answers."""
     item, found, translate = opened.item, opened.found["documents"], page.translate
     documents = described(item, found, page, errors=at)
-    lacking = [each for each in documents if each["is_required"] and not each["is_handed_in"]]
+    lacking = [each for each in documents if not each["is_handed_in"]]
     visible = [field for section in form.sections for field in section.fields if field.is_asked]
     return page.render(
         "counter/application_form.html",
@@ -311,7 +315,7 @@ def _page(
         url=opened.address,
         documents=documents,
         papers=[each for each in lacking if not each["is_printed"]],
-        photo=next((each for each in lacking if each["is_printed"]), None),
+        photo=next((each for each in lacking if each["is_printed"] and each["is_required"]), None),
         seen=ticks.seen,
         # during an upgrade, `cases` of the previous release does not send it
         may_accept=opened.found.get("may_accept", True),

@@ -324,3 +324,16 @@ def test_a_clerk_confirms_a_step_for_the_person() -> None:
     assert done.headers["location"] == "/hall/visit/?done=finish_step"
     assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [4])]
     assert in_whose_name(rpc, "cases.act_on_case") == [("sub-1", "clerk-1")]
+
+
+def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
+    draft = FakeDraft()
+    item = draft.read()["item"] | {"documents": [DOCUMENTS[0] | {"required": False, "source": "applicant"}]}
+    found = {"item": item, "documents": documents_of({"code": "lease", "types": ["pdf"], "files": []})}
+    rpc, gateway = serving(**draft.answers | {"cases.get_draft": lambda *_: draft.read() | found})
+    page = gateway.get(FORM, headers=EN).text
+    assert 'name="seen" value="lease"' in page
+    assert 'name="_paper"' not in page
+    filing(rpc, gateway, wish="accept", _every_paper="1", seen="lease")
+    [(*_, options)] = rpc.of("cases.submit_case")
+    assert "lease" in options["seen"]

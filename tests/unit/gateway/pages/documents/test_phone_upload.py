@@ -65,3 +65,11 @@ def test_ticket_is_valid_only_for_the_documents_that_it_names() -> None:
 def test_deleted_draft_returns_404() -> None:
     _, gateway, ticket = phone(**{"cases.get_draft": NotFound("draft", "d-1")})
     assert gateway.post("/bring/papers", data={"ticket": ticket}).status_code == 404
+
+
+def test_ticket_without_codes_lists_all_documents_of_the_draft() -> None:
+    _, gateway, named = phone()
+    ticket = UploadTicket("s-1", {"draft": "d-1"}, ()).encrypt(gateway.app.state.ticket_cipher)
+    for path in ("/bring/papers", "/bring/news"):
+        found, expected = (gateway.post(path, data={"ticket": each}) for each in (ticket, named))
+        assert (found.status_code, found.text) == (200, expected.text)
