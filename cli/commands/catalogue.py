@@ -8,21 +8,30 @@ from pathlib import Path
 from typing import Any
 
 import click
+import yaml
 
 from chassis.db.database import Database
 from cli.commands import catalogue_import, catalogue_opening, catalogue_templates
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
+from cli.common.i18n import current_language
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from contracts.city import Directory
+from contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache, directory_checks, publishing, store, withdrawal, yaml_loader
-from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import LANGUAGES, WITHDRAWN, Catalogue
-from services.cases.catalogue.validation import rules as validation_rules
+from services.cases.catalogue.source.checks import Report, check_files
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.publishing import apply, plan_files
+from services.cases.catalogue.validation.error_messages import item_error, localize
+from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
 from services.cases.drafts.commands import notify_of_withdrawal
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+_LANGUAGE = click.option(
+    "--language", type=click.Choice(LANGUAGES), default=current_language, help="Of the errors; by default that of LANG."
+)
 
 
 @click.group()
@@ -39,26 +48,56 @@ catalogue.add_command(catalogue_import.import_list)
 
 @catalogue.command()
 @click.argument("paths", nargs=-1, required=True, type=_FILE)
-def publish(paths: tuple[Path, ...]) -> None:
-    """Publish service items from YAML files.
+@_LANGUAGE
+def publish(paths: tuple[Path, ...], language: str) -> None:
+    """Publish service items from YAML files: short sources, or descriptions in the long form.
 
     They are checked together with all items that are already published. Every process uses them within a second.
     """
     database = cases_database()
-    cache.published(database)
+    report = check_files(paths, [item.description for item in cache.published(database).all()])
+    if report.errors:
+        refuse(report.describe(report.errors, language))
     try:
-        descriptions = yaml_loader.read_files(paths)
-        checked = publishing.check_before(database, publishing.new_versions_of_files, descriptions)
+        plan = plan_files(database, report.files)
         with database.transaction() as session:
-            done = publishing.publish_files(session, descriptions, datetime.now(UTC), checked)
+            done = apply(session, plan, datetime.now(UTC))
             for code in done.codes:
                 note_change(session, "item", code, "published from a file")
     except BrokenCatalogue as broken:
-        refuse(map(str, broken.errors))
-    else:
-        _warn_of_directory(each for each in descriptions if each["code"] in done.codes)
-        _warn_of_old_files(database, descriptions)
-        click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
+        refuse(report.describe(broken.errors, language))
+    report.warnings += [item_error(code, "", "stays-withdrawn", code=code) for code in plan.skipped]
+    report.warnings += _warnings_of_directory(each.description for each in plan.versions.values())
+    _print_warnings(report, language)
+    _warn_of_old_files(database, (each.content for each in report.files if not each.is_source))
+    click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
+
+
+@catalogue.command()
+@click.argument("code")
+def export(code: str) -> None:
+    """Print the source of a service item, to edit and publish: export CODE > CODE.yaml
+
+    An item that has no source is printed in the long form. Raise its version before you publish it.
+    """
+    database = cases_database()
+    published = cache.published(database)
+    siblings = [] if code in published else [item for item in published.all() if item.service == code]
+    try:
+        items = siblings or withdrawal.require_items(published, [code])
+    except BrokenCatalogue as broken:
+        raise click.ClickException(str(broken)) from broken
+    with database.transaction() as session:
+        item = items[0]
+        content = store.load_sources(session, [item.code]).get(item.code)
+        if content and "regions" in content:
+            content = store.load_newest_source(session, list(split_by_region(content))) or content
+        if content is None:
+            description = store.load_last_open(session, item.code)[0] | {"version": item.version}
+            content = {key: description[key] for key in item_schema()["properties"] if key in description}
+    click.echo(yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120).encode(), nl=False)
+    if content["code"] != code:
+        click.echo(f"Save this as {content['code']}.yaml", err=True)
 
 
 @catalogue.command()
@@ -109,7 +148,7 @@ def restore(codes: tuple[str, ...]) -> None:
 @catalogue.command()
 @click.argument("paths", nargs=-1, type=_FILE)
 @click.option("--shipped", is_flag=True, help="Check the items that come with this release, without a database.")
-@click.option("--language", type=click.Choice(LANGUAGES), default="en", show_default=True, help="Of the faults.")
+@_LANGUAGE
 def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     """Check service items for errors, without saving anything.
 
@@ -117,38 +156,42 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     checks: texts that are not translated, steps that nobody reaches or that never end, circular proofs (to get a
     document, you need the document itself) and strange proofs (nobody issues the document, or the platform already has
     it). The exit code is 2 if there is an error. A department or a region that the directory lacks is a warning.
+
+    Files need no running platform: without one, they are checked together with the shipped items.
     """
-    try:
-        descriptions = yaml_loader.read_files(paths)
-        codes = {each["code"] for each in descriptions}
-        others = [item.description for item in _published(shipped).all() if item.code not in codes]
-        withdrawn = [each for each in others if WITHDRAWN in each]
-        checked = [*descriptions, *(each for each in others if WITHDRAWN not in each)]
-        errors = validation_rules.errors_of(checked, withdrawn)
-    except BrokenCatalogue as broken:
-        errors = broken.errors
-    if errors:
-        print_errors(error.text_in(language) for error in errors)
-        raise click.ClickException(f"{len(errors):,} faults")
-    if not shipped:
+    live = None if shipped else _published_if_reachable(language) if paths else cache.published(cases_database())
+    published = [item.description for item in (live or yaml_loader.shipped()).all()]
+    report = check_files(paths, published)
+    codes, valid_parts = {code for file in report.files for code in file.items}, set[bytes]()
+    others = [each for each in published if each["code"] not in codes and WITHDRAWN not in each]
+    report.errors += [error for each in others for error in errors_of(as_if_open(each), valid_parts)]
+    if live and not report.errors:
         # an import names what the directory lacks once for the whole list
-        _warn_of_directory(descriptions or [each for each in checked if each["online"]], language)
-    click.echo(f"{len(checked):,} items, no faults")
+        written = (each for each in others if each["online"] and "generated" not in each)
+        report.warnings += _warnings_of_directory(report.descriptions or written)
+    _print_warnings(report, language)
+    if errors := report.describe(report.errors, language):
+        print_errors(errors)
+        raise click.ClickException(f"{len(errors):,} faults")
+    click.echo(f"{len(codes) + len(others):,} items, no faults")
 
 
-def _published(shipped: bool) -> Catalogue:
-    return yaml_loader.shipped() if shipped else cache.published(cases_database())
+def _published_if_reachable(language: str) -> Catalogue | None:
+    try:
+        return cache.published(cases_database())
+    # missing settings end the process
+    except (SystemExit, ServiceUnavailable):
+        click.echo(f"warning: {localize('no-platform')[language]}", err=True)
+        return None
 
 
-def _declared_directory() -> Directory | None:
+def _warnings_of_directory(descriptions: Iterable[dict[str, Any]]) -> Iterable[ItemError]:
     directory, is_declared = city_context.read_directory(None)
-    return directory if is_declared else None
+    return directory_checks.warnings_of(descriptions, directory) if is_declared else ()
 
 
-def _warn_of_directory(descriptions: Iterable[dict[str, Any]], language: str = "en") -> None:
-    if directory := _declared_directory():
-        warnings = directory_checks.warnings_of(descriptions, directory)
-        print_errors(f"warning: {each.text_in(language)}" for each in warnings)
+def _print_warnings(report: Report, language: str) -> None:
+    print_errors(f"warning: {each}" for each in report.describe(report.warnings, language))
 
 
 def _warn_of_old_files(database: Database, descriptions: Iterable[dict[str, Any]]) -> None:

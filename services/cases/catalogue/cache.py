@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -102,9 +102,18 @@ def load(
     contents = sliced(content for batch in batches for content in store.load_versions(session, batch))
     items = [ServiceItem(pool.intern(content) if pool else content) for content in contents]
     shown = [*(cached[each] for each in published if each in cached), *items]
-    catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)))
+    seniority = store.list_oldest_first(session, _rival_issuers(shown))
+    catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)), seniority)
     catalogue.blank_forms = load_blank_forms(session)
     return catalogue
+
+
+def _rival_issuers(items: Iterable[ServiceItem]) -> list[str]:
+    """Return the items whose kind of certificate another one issues, too."""
+    results = ((item.code, item.description.get("result", {})) for item in items)
+    kinds = {code: result["code"] for code, result in results if result.get("electronic")}
+    counts = Counter(kinds.values())
+    return [code for code, kind in kinds.items() if counts[kind] > 1]
 
 
 def systems_of(items: Iterable[ServiceItem], chosen: Mapping[str, store.ChosenSystem]) -> dict[str, str]:

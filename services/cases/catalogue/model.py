@@ -337,6 +337,7 @@ class Catalogue:
         revision: int = 0,
         referrals: Sequence[ServiceReferral] = (),
         systems: Mapping[str, str] = MappingProxyType({}),
+        seniority: Sequence[str] = (),
     ) -> None:
         known = {item.code: item for item in sorted(items, key=lambda item: item.code)}
         # a withdrawn item goes on hiding its signpost, unless an open item has the same official code
@@ -349,6 +350,7 @@ class Catalogue:
         self.referrals = referrals
         self.systems = systems
         self.blank_forms: Mapping[tuple[str, str], Mapping[str, Any]] = {}
+        self._seniority = {code: -rank for rank, code in enumerate(seniority)}
         self.declared_names: Mapping[str, dict[str, str]] = {}
         self.revision = revision
         self._index: Ranking | None = None
@@ -412,14 +414,18 @@ class Catalogue:
 
     @cached_property
     def _issuers(self) -> dict[str, ServiceItem]:
-        """A closed or withdrawn item counts, as its certificates remain evidence. Copies of a template share their
-        kind of result, which ends with the region of the first one: that one stays the issuer."""
+        """A closed or withdrawn item still counts, because its certificates remain evidence. Of several, the one that
+        was published first (`seniority`) stays the issuer. The kind of a template's copies ends with its region."""
         issuers = [
             (item.description["result"]["code"], item)
             for item in reversed(self._items.values())
             if item.description.get("result", {}).get("electronic") and "form" in item.description
         ]
-        return dict(sorted(issuers, key=lambda each: (each[1].is_online, each[0].endswith(f"-{each[1].region}"))))
+
+        def precedence(kind: str, item: ServiceItem) -> tuple[bool, int, bool]:
+            return not item.is_withdrawn, self._seniority.get(item.code, 0), kind.endswith(f"-{item.region}")
+
+        return dict(sorted(issuers, key=lambda each: precedence(*each)))
 
     def successor_of(self, item: ServiceItem) -> ServiceItem | None:
         """Return the item that people use instead of a withdrawn one. If its successor was withdrawn as well, this is

@@ -37,6 +37,18 @@ _SOURCES = text(
     "SELECT code, source FROM published_items JOIN item_versions USING (code, version)"
     " WHERE code = ANY(:codes) AND source IS NOT NULL"
 )
+_NEWEST_SOURCE = text(
+    """
+    SELECT source FROM (
+        SELECT code, source, published_at, lag(source::text) OVER (PARTITION BY code ORDER BY version) AS previous
+        FROM item_versions WHERE code = ANY(:codes)
+    ) AS versions
+    WHERE source::text IS DISTINCT FROM previous ORDER BY published_at DESC, code LIMIT 1
+    """
+)
+_OLDEST_FIRST = text(
+    "SELECT code FROM item_versions WHERE code = ANY(:codes) GROUP BY code ORDER BY min(published_at), code"
+)
 _VERSION = text("SELECT content FROM item_versions WHERE code = :code AND version = :version")
 _LAST_OPEN = text(
     "SELECT content, origin FROM item_versions WHERE code = :code AND content -> 'withdrawn' IS NULL"
@@ -148,6 +160,16 @@ def load_version(session: Session, code: str, version: int) -> dict[str, Any] | 
 def load_sources(session: Session, codes: Iterable[str]) -> dict[str, dict[str, Any]]:
     """Return the sources of those published items that have one. Siblings from one file all have the whole source."""
     return {row.code: row.source for row in session.execute(_SOURCES, {"codes": list(codes)})}
+
+
+def load_newest_source(session: Session, codes: Sequence[str]) -> dict[str, Any] | None:
+    """Return the source that was written last for these siblings. One that was withdrawn or dropped has an old one."""
+    source: dict[str, Any] | None = session.execute(_NEWEST_SOURCE, {"codes": codes}).scalar_one_or_none()
+    return source
+
+
+def list_oldest_first(session: Session, codes: Sequence[str]) -> list[str]:
+    return list(session.execute(_OLDEST_FIRST, {"codes": codes}).scalars()) if codes else []
 
 
 def load_last_open(session: Session, code: str) -> tuple[dict[str, Any], str]:

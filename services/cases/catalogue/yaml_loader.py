@@ -14,11 +14,11 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import Catalogue, ServiceItem
 
 SHIPPED = Path(__file__).parent / "items"
-_MAX_BYTES = 1_000_000
+MAX_BYTES = 1_000_000
 
 
 def read_shipped() -> list[dict[str, Any]]:
-    """Read the shipped items without the checks of `_Loader`, because every process of `cases` reads them when it
+    """Read the shipped items without the checks of `Loader`, because every process of `cases` reads them when it
     starts."""
     return [yaml_files.read_shipped(path, _QuickLoader) for path in sorted(SHIPPED.glob("*.yaml"))]
 
@@ -40,25 +40,25 @@ def read_files(paths: Iterable[Path]) -> list[dict[str, Any]]:
     return descriptions
 
 
-class _Loader(yaml_files.StrictLoader):
+class Loader(yaml_files.StrictLoader):
     """A YAML loader that reads dates as text, because JSON has no date type and forms send text."""
 
 
 class _QuickLoader(yaml_files.QuickLoader):  # type: ignore[misc,valid-type]
-    """A faster YAML loader without the checks of `_Loader`, only for shipped items. It reads dates as text, too."""
+    """A faster YAML loader without the checks of `Loader`, only for shipped items. It reads dates as text, too."""
 
 
-_Loader.yaml_implicit_resolvers = _QuickLoader.yaml_implicit_resolvers = {
+Loader.yaml_implicit_resolvers = _QuickLoader.yaml_implicit_resolvers = {
     first: [(tag, pattern) for tag, pattern in resolvers if tag != "tag:yaml.org,2002:timestamp"]
     for first, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()
 }
 
 
 def _read(path: Path) -> dict[str, Any]:
-    if path.stat().st_size > _MAX_BYTES:
-        raise BrokenCatalogue([ItemError(path.name, "", f"larger than {_MAX_BYTES:,} bytes")])
+    if path.stat().st_size > MAX_BYTES:
+        raise BrokenCatalogue([ItemError(path.name, "", f"larger than {MAX_BYTES:,} bytes")])
     try:
-        description = yaml_files.read(path, _Loader)
+        description = yaml_files.read(path, Loader)
     except ValueError as error:
         raise BrokenCatalogue([ItemError(path.name, "", str(error).removeprefix(f"{path}").lstrip(":, "))]) from error
     if not isinstance(description, dict) or description.get("code") != path.stem:

@@ -39,6 +39,10 @@ def missing_to_open(source: Source) -> list[str]:
     return [key for key in ("promised_days", "statutory_days") if any(key not in each for each in own)]
 
 
+def begins_open(source: Source) -> bool:
+    return bool(source.get("online", "generated" not in source))
+
+
 def split_by_region(source: Source) -> dict[str, Source]:
     """Return the source of each item with its region's overrides, by the item's code. The item of `region` has the
     source's own code, so that it stays the same item when `regions` are added."""
@@ -141,6 +145,7 @@ def _result(source: Source, code: str) -> dict[str, Any]:
         **({} if "form" in source else {"fields": ["full_name", "id_document", "id_number"]}),
         **({"name": written} if isinstance(written, str) else written),
     }
+    result.pop("shared", None)
     is_plain = result["form"] == "decision" and not result["electronic"]
     return ({"delivery": ["download", "counter"]} if is_plain else {}) | result
 

@@ -14,10 +14,12 @@ from typing import Final
 from chassis.db.database import Database, Session
 from services.cases.catalogue import change_events, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.publishing import IMPORT, Published, digest
-from services.cases.catalogue.source.compiler import Source, compile_item, missing_to_open, split_by_region
+from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
+from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
+from services.cases.catalogue.source.files import ItemFile
 from services.cases.catalogue.store import NewVersion, PublishedVersion
 from services.cases.catalogue.validation import item_rules, rules
+from services.cases.catalogue.validation.error_messages import item_error
 
 EDITED: Final = "edited"
 WITHDRAWN: Final = "withdrawn"
@@ -93,13 +95,13 @@ def plan_import(database: Database, sources: Sequence[Source], progress: Progres
         source, online = by_code[code], before is not None and before.is_online
         if before and before.origin != IMPORT:
             return WITHDRAWN if before.is_withdrawn else EDITED
-        if is_same(source, stored):
+        if _is_same(source, stored):
             return None
         if before and before.has_form and missing_to_open(source):
             return MISSING_LIMIT
-        return next_version(source, code, before, IMPORT, online=online)
+        return _next_version(source, code, before, IMPORT, online=online)
 
-    return make_plan(database, by_code, decide, MAX_BULLETINS, progress)
+    return _make_plan(database, by_code, decide, MAX_BULLETINS, progress)
 
 
 def plan_opening(database: Database, codes: Iterable[str], *, online: bool, progress: Progress | None = None) -> Plan:
@@ -114,12 +116,44 @@ def plan_opening(database: Database, codes: Iterable[str], *, online: bool, prog
             return NO_SOURCE
         if online and missing_to_open(split_by_region(stored)[code]):
             return MISSING_LIMIT
-        return next_version(stored, code, before, before.origin, online=online)
+        return _next_version(stored, code, before, before.origin, online=online)
 
-    return make_plan(database, dict.fromkeys(codes), decide, 0, progress)
+    return _make_plan(database, dict.fromkeys(codes), decide, 0, progress)
 
 
-def make_plan(
+def plan_files(database: Database, files: Iterable[ItemFile]) -> Plan:
+    """Plan to publish files that have passed `checks`. Raise `BrokenCatalogue`."""
+    by_code = {code: file for file in files for code in file.items}
+
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+        content = by_code[code].content
+        if by_code[code].is_source:
+            return _outcome_of_source(content, code, before, stored)
+        is_new = new_versions_of_files([content], {code: before} if before else {})
+        return NewVersion(content, digest(content), FILE) if is_new else None
+
+    return _make_plan(database, by_code, decide)
+
+
+def _outcome_of_source(source: Source, code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+    own = split_by_region(source)[code]
+    online = begins_open(own)
+    if before:
+        if before.is_withdrawn:
+            return WITHDRAWN
+        if _is_same(source, stored) and source.get("version", 0) <= before.version:
+            return None
+        if source.get("version", before.version + 1) <= before.version:
+            raise BrokenCatalogue([item_error(code, "$.version", "source-version", version=before.version)])
+        # a corrected text must not undo what a supervisor has opened or closed
+        if stored and all(own.get(key) == split_by_region(stored)[code].get(key) for key in ("online", "generated")):
+            online = before.is_online
+        if (online or before.has_form) and (missing := missing_to_open(own)):
+            raise BrokenCatalogue([item_error(code, f"$.{key}", "missing", name=key) for key in missing])
+    return _next_version(source, code, before, FILE, online=online)
+
+
+def _make_plan(
     database: Database,
     codes: Collection[str],
     decide: Decide,
@@ -155,7 +189,7 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
     return Published(len(plan.new), len(plan.changed), len(plan.unchanged), list(versions))
 
 
-def next_version(
+def _next_version(
     source: Source, code: str, before: PublishedVersion | None, origin: str, *, online: bool
 ) -> NewVersion:
     version = source.get("version", before.version + 1 if before else 1)
@@ -167,7 +201,7 @@ def next_version(
     return NewVersion(description, digest(description), origin, stored)
 
 
-def is_same(source: Source, stored: Source | None) -> bool:
+def _is_same(source: Source, stored: Source | None) -> bool:
     """Compare two sources. The order of keys counts only where people see it."""
 
     def comparable(whole: Source) -> dict[str, object]:

@@ -65,6 +65,10 @@ def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
     return {**defaults()["applicant"], **more}
 
 
+def kind_of(question: Mapping[str, Any]) -> str:
+    return str(question.get("kind", "choice" if "choices" in question else "text"))
+
+
 def _sections_of(source: Mapping[str, Any]) -> list[dict[str, Any]]:
     title, asks = defaults()["texts"]["applicant"], dict(source.get("asks", {}))
     applicant = {"title": title, "asks": applicant_questions(source) | asks.pop(title["zh-Hans"], {})}
@@ -74,7 +78,7 @@ def _sections_of(source: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any]:
-    kind = question.get("kind", "choice" if "choices" in question else "text")
+    kind = kind_of(question)
     field = defaults()["kinds"][kind] | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
     example = field.pop("example", None)
     if choices := question.get("choices", field.pop("choices", None)):

@@ -247,6 +247,163 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     "item": ("「{name}」（{code}）", "「{name}」（{code}）", "{name} ({code})"),
     "document": ("需要「{name}」", "需要「{name}」", "needs {name}"),
     "paper": ("即 {paper}", "即 {paper}", "that is {paper}"),
+    "unknown-key": ("不认识 {word}，{proposal}", "不認識 {word}，{proposal}", "unknown key {word}; {proposal}"),
+    "unknown-value": (
+        "这里不能写 {word}，{proposal}",
+        "這裏不能寫 {word}，{proposal}",
+        "{word} is not possible here; {proposal}",
+    ),
+    "unknown-format": (
+        "没有 {word} 这种格式，答案不会被检查，{proposal}",
+        "沒有 {word} 這種格式，答案不會被檢查，{proposal}",
+        "unknown format {word}, which checks nothing; {proposal}",
+    ),
+    "proposal": ("{error}，{proposal}", "{error}，{proposal}", "{error}; {proposal}"),
+    "meant": ("是不是想写 {near}？", "是不是想寫 {near}？", "did you mean {near}?"),
+    "one-of": ("可以写：{known}", "可以寫：{known}", "use one of: {known}"),
+    "remove": ("它不起作用，请删除", "它不起作用，請刪除", "it has no effect, so remove it"),
+    "missing": ("缺少 {name}，请补上", "缺少 {name}，請補上", "{name} is missing; add it"),
+    "missing-limit": (
+        "缺少 {name}，请填写天数；只发布办事指南的，请写 online: false",
+        "缺少 {name}，請填寫天數；只發布辦事指南的，請寫 online: false",
+        "{name} is missing; add the number of days, or online: false to publish only the guide",
+    ),
+    "type-string": (
+        "这里应当是文字，数字和 yes、no 请加引号",
+        "這裏應當是文字，數字和 yes、no 請加引號",
+        "write a text here, and put numbers, yes and no in quotes",
+    ),
+    "type-integer": (
+        "请写整数，不加引号和单位",
+        "請寫整數，不加引號和單位",
+        "write a whole number, without quotes or a unit",
+    ),
+    "type-number": ("请写数字，例如 20", "請寫數字，例如 20", "write a number, such as 20"),
+    "type-boolean": ("请写 true 或者 false", "請寫 true 或者 false", "write true or false"),
+    "type-array": ("请写成列表，例如 [甲, 乙]", "請寫成列表，例如 [甲, 乙]", "write a list, such as [a, b]"),
+    "type-object": (
+        "这里应当是若干行“名称: 值”，请检查缩进和冒号后的空格",
+        "這裏應當是若干行「名稱: 值」，請檢查縮進和冒號後的空格",
+        "write lines of `key: value` here; check the indentation and the space after each colon",
+    ),
+    "pattern-item": (
+        "请用 2 到 64 个字母、数字或连字符",
+        "請用 2 到 64 個字母、數字或連字符",
+        "use 2 to 64 letters, digits and hyphens",
+    ),
+    "pattern-code": (
+        "请写编码：3 到 64 个小写字母、数字或连字符，例如 civil-affairs",
+        "請寫編碼：3 到 64 個小寫字母、數字或連字符，例如 civil-affairs",
+        "write a code of 3 to 64 small letters, digits and hyphens, such as civil-affairs",
+    ),
+    "pattern-field": (
+        "请以小写字母开头，用最多 40 个小写字母、数字或下划线，例如 dog_name",
+        "請以小寫字母開頭，用最多 40 個小寫字母、數字或下劃線，例如 dog_name",
+        "begin with a small letter, and use up to 40 small letters, digits and underscores, such as dog_name",
+    ),
+    "pattern-region": (
+        "请写行政区划代码，例如 511602",
+        "請寫行政區劃代碼，例如 511602",
+        "write the code of a region, such as 511602",
+    ),
+    "pattern-amount": (
+        "请写金额（元），例如 0 或 20.50；文字说明请写在 guide.fee",
+        "請寫金額（元），例如 0 或 20.50；文字說明請寫在 guide.fee",
+        "write an amount in yuan, such as 0 or 20.50; words belong in guide.fee",
+    ),
+    "pattern-number": (
+        "请参照 JZ{{year}}-{{count:6}} 填写",
+        "請參照 JZ{{year}}-{{count:6}} 填寫",
+        "write it like JZ{{year}}-{{count:6}}",
+    ),
+    "too-small": ("不能小于 {limit}", "不能小於 {limit}", "use at least {limit}"),
+    "too-large": ("不能大于 {limit}", "不能大於 {limit}", "use at most {limit}"),
+    "empty": ("内容为空，请填写或删除", "內容為空，請填寫或刪除", "this is empty; fill it in or remove it"),
+    "too-long": ("请缩短到 {limit} 个字以内", "請縮短到 {limit} 個字以內", "shorten this to {limit} characters"),
+    "too-few": ("至少要有 {limit} 项", "至少要有 {limit} 項", "list at least {limit}"),
+    "too-many": ("最多只能有 {limit} 项", "最多隻能有 {limit} 項", "list at most {limit}"),
+    "repeated": ("有重复的项，请删除", "有重複的項，請刪除", "remove the entry that is repeated"),
+    "not-here": (
+        "有不能写在这里的内容，请对照手册删除",
+        "有不能寫在這裏的內容，請對照手冊刪除",
+        "this is not allowed here; remove it",
+    ),
+    "condition-shape": (
+        "请写 field 加 age 或 months_ago，或者只写 holds、lacks 之一",
+        "請寫 field 加 age 或 months_ago，或者只寫 holds、lacks 之一",
+        "write field with age or months_ago, or else one of holds and lacks",
+    ),
+    "with-form": (
+        "已经有 form，两者请只保留一个",
+        "已經有 form，兩者請只保留一個",
+        "the file has a form as well; keep one of the two",
+    ),
+    "asked-twice": (
+        "表单里已经有 {name}，请删除或改名",
+        "表單裏已經有 {name}，請刪除或改名",
+        "the form asks {name} already; remove or rename this one",
+    ),
+    "other-kind": (
+        "请删除，或者把 kind 改为：{kinds}",
+        "請刪除，或者把 kind 改為：{kinds}",
+        "remove this, or use one of these kinds: {kinds}",
+    ),
+    "no-example": (
+        "{name} 的示例答案不符合要求，请检查它的限制，或者用 example 给出一个正确的答案",
+        "{name} 的示例答案不符合要求，請檢查它的限制，或者用 example 給出一個正確的答案",
+        "the sample answer to {name} is not valid; check its limits, or give a valid answer as its example",
+    ),
+    "file-name": (
+        'code 必须与文件名相同，请写 code: "{code}"，或者给文件改名',
+        'code 必須與檔案名相同，請寫 code: "{code}"，或者給檔案改名',
+        'the code must be the name of the file; write code: "{code}", or rename the file',
+    ),
+    "file-size": ("文件超过 {limit} 字节", "檔案超過 {limit} 字節", "larger than {limit} bytes"),
+    "no-yaml": (
+        "无法读取（{problem}）。请检查这一行和上一行：缩进用空格，冒号用半角并且后面有空格",
+        "無法讀取（{problem}）。請檢查這一行和上一行：縮進用空格，冒號用半角並且後面有空格",
+        "{problem}; check this line and the one before: indent with spaces, and write a space after each colon",
+    ),
+    "official-twice": (
+        "{other} 也使用这个编码；如果本文件是复制来的，请修改或删除这一行",
+        "{other} 也使用這個編碼；如果本檔案是複製來的，請修改或刪除這一行",
+        "{other} has the same official code; if this file is a copy, change or remove this line",
+    ),
+    "result-taken": (
+        "{kind} 是 {other} 签发的证照，请删除 code 或另起一个；确实是同一种证照的，请加上 shared: true",
+        "{kind} 是 {other} 簽發的證照，請刪除 code 或另起一個；確實是同一種證照的，請加上 shared: true",
+        "{other} issues {kind}; remove or change this code, or add shared: true for the same certificate",
+    ),
+    "result-shared": (
+        "{other} 也签发 {kind}，两者的证照可以互相代替；如果本文件是复制来的，请另起一个编码",
+        "{other} 也簽發 {kind}，兩者的證照可以互相代替；如果本檔案是複製來的，請另起一個編碼",
+        "{other} issues {kind} too, and each result will count as the other; if this is a copy, change the code",
+    ),
+    "source-version": (
+        "已经发布到第 {version} 版，请删除这一行，版本号会自动增加",
+        "已經發布到第 {version} 版，請刪除這一行，版本號會自動增加",
+        "version {version} is published; remove this line, and versions are counted for you",
+    ),
+    "region-moved": (
+        "{code} 已经是区划 {region} 的事项，请写 region: {region}，或者在该区划下写 code: {code}",
+        "{code} 已經是區劃 {region} 的事項，請寫 region: {region}，或者在該區劃下寫 code: {code}",
+        "{code} is published for {region}; write region: {region}, or code: {code} under that region",
+    ),
+    "region-dropped": (
+        "文件里已经没有 {code}，但它仍然有效；要下线请执行 onehall catalogue withdraw {code}",
+        "檔案裏已經沒有 {code}，但它仍然有效；要下線請執行 onehall catalogue withdraw {code}",
+        "{code} is no longer in the file, but stays published until: onehall catalogue withdraw {code}",
+    ),
+    "stays-withdrawn": (
+        "{code} 已经下线，没有改动；请先执行 onehall catalogue restore {code}",
+        "{code} 已經下線，沒有改動；請先執行 onehall catalogue restore {code}",
+        "{code} is withdrawn and was not changed; first run: onehall catalogue restore {code}",
+    ),
+    "no-platform": (
+        "连接不到平台，所以只与自带的模板一起检查；发布时会再与已发布的事项核对",
+        "連接不到平台，所以只與自帶的模板一起檢查；發佈時會再與已發佈的事項核對",
+        "no platform is reachable, so the files were checked with the shipped items instead of the published ones",
+    ),
 }
 
 

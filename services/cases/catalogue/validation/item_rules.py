@@ -28,7 +28,7 @@ from services.cases.catalogue.result_fields import (
     schema_of_granted,
     stated_in,
 )
-from services.cases.catalogue.validation import fetched_documents, redundant_questions, steps
+from services.cases.catalogue.validation import fetched_documents, redundant_questions, schema_errors, steps
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
@@ -52,7 +52,7 @@ def errors_of(description: Any, valid_parts: set[bytes] | None = None) -> list[I
     hashes = {key: _hash(key, value) for key, value in parts.items()}
     unchecked = item_schema()["properties"] | {key: True for key, each in hashes.items() if each in valid_parts}
     errors = structure_validator().evolve(schema=item_schema() | {"properties": unchecked}).iter_errors(description)
-    found = [ItemError(code, error.json_path, error.message[:500]) for error in errors]
+    found = [ItemError(code, error.json_path, error.message[:500], _in_chinese(error)) for error in errors]
     form = _hash(*(hashes.get(key) for key in ("form", "layout", "example")))
     if not found:
         of_form = _errors_of_form(description) if "form" in parts and form not in valid_parts else ()
@@ -60,6 +60,11 @@ def errors_of(description: Any, valid_parts: set[bytes] | None = None) -> list[I
     if not found:
         valid_parts.update(hashes.values(), [form])
     return sorted(found)
+
+
+def _in_chinese(error: object) -> LocalizedText:
+    messages = [each.message for each in schema_errors.explain(error)]
+    return {tag: "；".join(each[tag] for each in messages) for tag in _SIGNPOST_LANGUAGES if messages}
 
 
 def as_if_open(description: dict[str, Any]) -> dict[str, Any]:

@@ -12,7 +12,6 @@ from contracts.typed_forms import asks_for_phone
 from services.cases import validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
-from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.validation import error_messages
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
@@ -27,7 +26,7 @@ def errors_of(descriptions: Iterable[Description]) -> Iterator[ItemError]:
     """Yield the errors of every joint item among the items that would be published together."""
     items = {each["code"]: each for each in descriptions}
     for description in items.values():
-        if "parts" in description and WITHDRAWN not in description:
+        if "parts" in description and description["online"]:
             yield from _errors_of_one(description, items)
 
 

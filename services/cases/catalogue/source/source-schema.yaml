@@ -1,0 +1,86 @@
+# What a source may say for one region, as a JSON Merge Patch on item-schema.yaml: `null` removes a rule. checks.py adds what
+# repeats other lists: the kinds of questions, the facts of `applicant`, and the keys of a document and of a field.
+required: [code, name, department, region]
+allOf: null
+properties:
+  region: {type: [string, integer]}
+  keywords: {type: [array, object], maxItems: 50, items: {type: string, minLength: 1, maxLength: 60}}
+  fee: {type: [number, string, object], minimum: 0, maximum: 999999999, pattern: "^[0-9]+([.][0-9]{1,2})?$"}
+  documents:
+    type: [object, array]
+    maxProperties: 50
+    propertyNames: {$ref: "#/$defs/code"}
+    additionalProperties:
+      type: [string, object]
+      minLength: 1
+      additionalProperties: false
+      required: [name]
+      properties: {code: null, optional: {type: boolean}}
+  steps:
+    items: {type: [string, object], minLength: 1}
+    if: {prefixItems: [{type: string}]}
+    then: {items: {type: string}, uniqueItems: true, maxItems: 25}
+    else: {items: {type: object}}
+  result:
+    type: [string, object]
+    minLength: 1
+    required: null
+    dependentRequired: null
+    properties: {shared: {type: boolean}}
+  questions: {type: [object, array], maxProperties: 50, additionalProperties: {$ref: "#/$defs/languages"}}
+  applicant: {type: array, uniqueItems: true}
+  rules: {type: array, maxItems: 50, items: {type: object}}
+  asks:
+    type: object
+    maxProperties: 30
+    additionalProperties:
+      type: object
+      minProperties: 1
+      maxProperties: 100
+      propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
+      additionalProperties: {$ref: "#/$defs/question"}
+$defs:
+  languages: {type: [string, object], minLength: 1, maxLength: 5000}
+  question:
+    type: [string, object]
+    minLength: 1
+    additionalProperties: false
+    required: [title]
+    properties:
+      optional: {type: boolean}
+      choices:
+        type: [object, array]
+        minProperties: 1
+        maxProperties: 500
+        propertyNames: {minLength: 1, maxLength: 100}
+        additionalProperties: {$ref: "#/$defs/languages"}
+        minItems: 1
+        maxItems: 500
+        uniqueItems: true
+        items: {type: string, minLength: 1, maxLength: 100}
+      if: {additionalProperties: {type: [string, boolean, array], items: {type: [string, boolean]}}}
+      unit: {$ref: "#/$defs/languages"}
+      min: {type: integer}
+      max: {type: integer}
+      length: {type: integer, minimum: 1, maximum: 100}
+      letters: {type: boolean}
+      example: {type: [string, integer, boolean]}
+      schema: {type: object, properties: {enum: {type: array, items: {type: [string, integer]}}}}
+    if: {required: [kind], properties: {kind: {const: number}}}
+    else: {properties: {min: {minimum: 1, maximum: 5000}, max: {minimum: 1, maximum: 5000}}}
+    allOf:
+      - if: {required: [kind], properties: {kind: {const: choice}}}
+        then: {required: [choices]}
+  # what is checked before the source is split by region
+  whole:
+    properties:
+      regions:
+        type: object
+        minProperties: 1
+        maxProperties: 200
+        propertyNames: {pattern: "^[1-9][0-9]{5}([0-9]{3}|[0-9]{6})?$"}
+        additionalProperties:
+          type: [object, "null"]
+          # siblings issue one kind of result, so they must agree on what it states
+          propertyNames: {not: {enum: [region, regions, service, version, result]}}
+          properties: {code: {type: string}}
