@@ -3,12 +3,14 @@
 from datetime import UTC, datetime
 
 import pytest
+import yaml
 from sqlalchemy import text
 
 from services.cases.catalogue import cache, publishing, store, withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.source import questions
 from services.cases.catalogue.source.publishing import MAX_BULLETINS, apply, plan_import, plan_opening
+from tests.support.servers.command_line import call_command
 
 NOW = datetime(2026, 11, 24, 8, 0, tzinfo=UTC)
 
@@ -133,3 +135,52 @@ def test_only_a_few_changes_of_open_services_are_announced(city):
     assert city.count_events() == before
     city.imports(guide("G0"), guide("G1"))
     assert city.count_events() == before + 1
+
+
+@pytest.fixture
+def run(cases_database):
+    environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": cases_database.url}
+    return lambda *arguments: call_command(environment, "catalogue", *arguments)
+
+
+@pytest.fixture
+def publish(run, tmp_path):
+    def publish(written):
+        path = tmp_path / f"{yaml.safe_load(written)['code']}.yaml"
+        path.write_text(written)
+        return "".join(run("publish", str(path))[1:])
+
+    return publish
+
+
+def test_an_edited_guide_is_left_alone_by_imports_and_still_opens_and_closes(city, run, publish):
+    city.imports(guide("H1"))
+    exported = run("export", "H1")[1]
+    assert publish(exported) == "0 new, 0 changed, 1 unchanged\n"
+    edited = exported + "asks: {犬只: {dog_name: 犬名}}\n"
+    assert publish(edited) == "0 new, 1 changed, 0 unchanged\n"
+    assert city.imports(guide("H1")).skipped == {"H1": "edited"}
+    assert city.opens("H1").changed == ["H1"]
+    publish(edited + "fee: 20\n")
+    assert (city.item("H1")["online"], city.item("H1")["fee"]["amount"]) == (True, "20")
+    assert city.opens("H1", online=False).changed == ["H1"]
+    assert "version 5 is published" in publish(edited + "version: 2\n")
+    assert run("check")[0] == 0
+
+
+def test_districts_are_published_together_and_a_withdrawn_one_stays_so(city, run, publish):
+    source = guide("dogs", generated=None, regions={"511603": {"promised_days": 5}})
+    assert publish(yaml.safe_dump(source)) == "2 new, 0 changed, 0 unchanged\n"
+    city.withdraws("dogs")
+    assert "catalogue restore dogs" in publish(yaml.safe_dump(source | {"fee": 0}))
+    assert (city.item("dogs")["online"], city.item("dogs-511603")["online"]) == (False, True)
+    assert yaml.safe_load(run("export", "dogs")[1]) == source | {"fee": 0}
+    assert "did you mean dogs?" in run("export", "dog")[2]
+
+
+def test_a_long_copy_does_not_become_the_issuer(city, run, publish):
+    exported = run("export", "elderly-card")[1]
+    assert publish(exported) == "0 new, 0 changed, 1 unchanged\n"
+    printed = publish(exported.replace("code: elderly-card", "code: a-copy"))
+    assert all(words in printed for words in ("1 new", "same official code", "elderly-card issues"))
+    assert cache.published(city.database).issuer_of("elderly-concession-card").code == "elderly-card"

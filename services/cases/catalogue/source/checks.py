@@ -58,13 +58,14 @@ class Report:
 
     def describe(self, errors: Iterable[ItemError], language: str) -> list[str]:
         """Return the errors in the order of files and lines. What is wrong in every region is named once."""
-        lines = set()
+        lines: dict[tuple[str, int, str, str], str] = {}
         for error in errors:
             if file := self.file_of(error.item):
-                lines.add((str(file.path), file.locate(error)[0], file.describe(error, language)))
+                key = str(file.path), *file.locate(error), error.reason.replace(error.item, "")
+                lines.setdefault(key, file.describe(error, language))
             else:
-                lines.add((error.item, 0, error.text_in(language)))
-        return [text for *_, text in sorted(lines)]
+                lines[error.item, 0, error.json_path, error.reason] = error.text_in(language)
+        return [lines[key] for key in sorted(lines)]
 
 
 def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Report:
@@ -116,12 +117,19 @@ def _check_file(report: Report, file: ItemFile) -> None:
 
 def _check_source(report: Report, file: ItemFile, code: str, written: Source) -> None:
     source, violations = _recover(written, _source_schema())
+    if misplaced := list(_errors_of_questions(source)):
+        for each in reversed(misplaced):
+            _remove(source, each)
+        source = _recover(source, _source_schema())[0]
     file.items[code] = source
-    report.errors += _as_errors(code, [*violations, *_errors_of_questions(source)])
+    report.errors += _as_errors(code, [*violations, *misplaced])
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
         report.errors += [item_error(code, f"$.{key}", "missing-limit", name=key) for key in missing]
     complete = ({} if "parts" in source else _STAND_IN_LIMITS) | source
+    if code != file.path.stem:
+        # the default result is named after the file, not after the sibling
+        complete |= {"code": file.path.stem, "regions": {str(source["region"]): {"code": source["code"]}}}
     description = compiler.compile_item(complete, source["code"], online=True)
     report.errors += _as_errors(code, find_ineffective(description, item_rules.item_schema()["$defs"]))
     # an error that names what was removed is only a consequence
