@@ -245,12 +245,18 @@ def _services_of(items: Iterable[ServiceItem]) -> Iterator[list[ServiceItem]]:
         return len({item.region for item in group}) == len(group)
 
     by_region = sliced(sorted(items, key=lambda item: item.region))
+    groups = []
     for group in sliced(_grouped(by_region, lambda item: item.description.get("service") or names(item))):
         if has_one_per_region(group):
-            yield group
+            groups.append(group)
             continue
         for part in _grouped(group, lambda item: (item.department, names(item))):
-            yield from [part] if has_one_per_region(part) else ([item] for item in part)
+            groups += [part] if has_one_per_region(part) else [[item] for item in part]
+    # one district may have imported a guide, with a `service`, while another wrote its own file
+    by_first = {group[0]: group for group in groups}
+    for namesakes in sliced(_grouped(by_first, names)):
+        merged = sorted((item for first in namesakes for item in by_first[first]), key=lambda item: item.region)
+        yield from [merged] if has_one_per_region(merged) else (by_first[first] for first in namesakes)
 
 
 def _precedence(item: ServiceItem) -> tuple[bool, bool]:

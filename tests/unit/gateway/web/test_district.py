@@ -31,7 +31,7 @@ def item(code, region, **changes):
 SIBLINGS = [
     item("a", HALLS),
     item("b", OTHER),
-    item("c", GUIDE_ONLY, online=False),
+    item("c", GUIDE_ONLY, online=False, service="imported", generated=True),
     item("d", WITHDRAWN, online=False, withdrawn={"successor": None}),
 ]
 
