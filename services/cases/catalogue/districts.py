@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import os
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
@@ -12,6 +14,8 @@ from contracts.regions import nearest
 from services.cases.catalogue.model import Catalogue, ServiceItem
 
 RegionName = Callable[[str], dict[str, str]]
+
+_LARGER_REGIONS = re.compile(".{2,}?(?:省|自治[区區]|市)(?:.{2,}?(?:市|自治州))?")
 
 
 class Sibling(TypedDict):
@@ -52,6 +56,19 @@ def _is_sibling(item: ServiceItem, other: ServiceItem) -> bool:
     return item.region != other.region and (item.service == other.service or names(item) == names(other))
 
 
+def short_names(regions: Iterable[str], name_of: RegionName) -> dict[str, dict[str, str]]:
+    """Name regions for a choice between them, without the province and the city with which all names begin."""
+    names = {region: dict(name_of(region)) for region in regions}
+    for language in ("zh-Hans", "zh-Hant"):
+        known = [name for name in names.values() if language in name]
+        # at least two characters of each name stay
+        prefix = os.path.commonprefix([name[language][:-2] for name in known])  # noqa: RUF071 - not paths
+        shared = _LARGER_REGIONS.match(prefix)
+        for name in known:
+            name[language] = name[language].removeprefix(shared[0] if shared else "")
+    return names
+
+
 def choice_view(catalogue: Catalogue, code: str, name_of: RegionName) -> dict[str, list[Sibling]]:
     """Return `{"siblings"}` for the page of an item, or nothing if no other district offers its service."""
     if code not in catalogue:
@@ -59,12 +76,15 @@ def choice_view(catalogue: Catalogue, code: str, name_of: RegionName) -> dict[st
         return {}
     item = catalogue.get(code)
     found = with_withdrawn(catalogue, code) if item.is_withdrawn else catalogue.siblings(item)
+    if len(found) == 1:
+        return {}
+    names = short_names((each.region for each in found), name_of)
     siblings = [
-        Sibling(code=each.code, region=each.region, region_name=name_of(each.region), online=each.is_online)
+        Sibling(code=each.code, region=each.region, region_name=names[each.region], online=each.is_online)
         for each in found
         if not each.is_withdrawn
     ]
-    return {"siblings": siblings} if any(each["code"] != item.code for each in siblings) else {}
+    return {"siblings": siblings} if siblings else {}
 
 
 def local_links(

@@ -14,7 +14,7 @@ from contracts.city import Directory, empty_directory
 from contracts.errors import InvalidInput
 from contracts.regions import nearest
 from services.cases.catalogue.cards import AUDIENCES, Folding, Selection
-from services.cases.catalogue.districts import RegionName, candidates
+from services.cases.catalogue.districts import RegionName, candidates, short_names
 from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
 from services.cases.catalogue.search.hall_queries import halls_asked_for, names_a_hall
 from services.cases.validation import field_error
@@ -84,7 +84,7 @@ def list_items(
     begin = _behind(cards, key, after) if after else 0
     listed = page(cards[begin : begin + size + 1], size, key=key, view=view)
     if folding and with_facets and catalogue.districts:
-        listed["regions"] = [(region, name_of(region)) for region in catalogue.districts]
+        listed["regions"] = list(short_names(catalogue.districts, name_of).items())
         chosen = nearest(catalogue.districts, folding.district)
         listed["district_name"] = name_of(chosen) if chosen else None
     response: dict[str, Any] = listed | {"total": len(found), "did_you_mean": search.meant if found else None}

@@ -95,6 +95,18 @@ def test_caches_do_not_mix_districts(url):
     assert [linked(client.get(f"{url}district={each}")) for each in (OTHER, HALLS, OTHER)] == [["b"], ["a"], ["b"]]
 
 
+@pytest.mark.parametrize(
+    ("names", "short"),
+    [
+        ("吉林省长春市 吉林省长春市九台区", "长春市 长春市九台区"),
+        ("山东省青岛市市南区 山东省青岛市市北区", "市南区 市北区"),
+        ("市南区 市北区", "市南区 市北区"),
+    ],
+)
+def test_links_leave_out_what_all_districts_names_begin_with(names, short):
+    assert [each["zh-Hans"] for each in districts.short_names(names.split(), named).values()] == short.split()
+
+
 def test_a_malformed_district_changes_nothing():
     _, client = at(None, responses())
     client.get(f"/?district={OTHER}")
