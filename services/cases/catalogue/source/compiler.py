@@ -154,7 +154,7 @@ def _expand_documents(item: Description) -> None:
     documents = item["documents"]
     if isinstance(documents, dict):
         papers: dict[str, Any] = {}
-        service = item.get("service", item["code"])
+        service: str = item.get("service") or item["code"]
         documents = item["documents"] = [_document(code, each, service, papers) for code, each in documents.items()]
         item |= {"papers": papers | item.get("papers", {})} if papers else {}
     may_follow = any(each.get("may_follow") for each in documents)
