@@ -123,7 +123,7 @@ def test_a_guide_says_what_it_knows_in_every_channel_and_is_never_free(base: str
     assert [
         each for each in (*words.values(), "<b>免疫证明", "多少钱 未公布", "多久有结果 未公布") if each not in read
     ] == []
-    assert not re.search("免费|不收费|/items/dog/apply", page)
+    assert not re.search("免费|不收费|电子证照也可以|决定书|/items/dog/apply", page)
     assert ask in page
 
 
