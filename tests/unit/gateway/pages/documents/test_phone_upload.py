@@ -11,7 +11,15 @@ from gateway.web.phone_upload_tokens import UploadTicket
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, documents_of
 
-FILE = {"id": "file-0001", "status": "clean", "name": "张三.jpg"}
+FILE = {
+    "id": "file-0001",
+    "status": "clean",
+    "name": "张三.jpg",
+    "fault": None,
+    "length": 9,
+    "received": 9,
+    "media_type": "image/jpeg",
+}
 DOCUMENTS = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILE]})
 PERMIT = ITEM | {"documents": [{"code": "photo", "name": ITEM["name"], "required": True, "source": "applicant"}]}
 
