@@ -87,6 +87,14 @@ class ItemGuide(TypedDict):
     """where to complain"""
 
 
+class FormFile(TypedDict):
+    name: str
+    media_type: str
+    length: int
+    path: str
+    """where on this server to download it. No token is needed"""
+
+
 class ItemDocument(TypedDict):
     """A document that the item asks for. The applicant needs only one of its `proofs`."""
 
@@ -103,6 +111,10 @@ class ItemDocument(TypedDict):
     hint: NotRequired[LanguageText | None]
     is_form: NotRequired[bool | None]
     """whether it is a form of the office that people fill in"""
+    blank: NotRequired[FormFile | None]
+    """the office's form to fill in"""
+    sample: NotRequired[FormFile | None]
+    """a filled-in example of the form"""
     is_own_id: NotRequired[bool | None]
     """whether it is the applicant's own ID card, which an account of level 3 need not send"""
     is_printed: NotRequired[bool | None]
@@ -858,6 +870,8 @@ class AskedDocument(TypedDict):
     code: str
     types: list[str]
     """the types in which files are kept. If these include jpeg or png, pictures in other formats are converted"""
+    legacy_types: NotRequired[list[str] | None]
+    """further types for a form: `doc` (also .wps) and `xls` (also .et)"""
     most: int
     most_bytes: int
     """the most bytes of a file as it is kept. You may send a larger picture"""
@@ -892,6 +906,8 @@ class Documents(TypedDict):
     """documents that the applicant can still declare while the case is open"""
     seen: list[str]
     """documents whose originals staff have seen, so that no file is needed"""
+    waived: NotRequired[list[str] | None]
+    """documents with `is_own_id` that are not needed, because the applicant has level 3"""
     fetched: list[str]
     """documents that came from their issuer, so that no file is needed"""
 
