@@ -1,4 +1,4 @@
-"""Seeds the demo's accounts, clients, subscriptions and standard texts, for `onehall demo seed`."""
+"""Seeds the demo's accounts, clients, subscriptions, service guides and standard texts, for `onehall demo seed`."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from chassis.config.settings import database_url
 from chassis.db.database import Database
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import OperatorSettings
+from cli.demo.guides import seed_guides
 from services.cases.partners.demo import seed_partner
 from services.cases.sources.demo import seed_registers
 from services.cases.standard_texts.demo import seed_texts
@@ -30,7 +31,9 @@ def create(settings: OperatorSettings) -> None:
     except DemoDataInProduction as error:
         message = "everybody knows the password of the demo accounts, so they are created on local platforms only"
         raise click.ClickException(message) from error
-    with Database(database_url("cases"), pool_size=1).transaction() as session:
+    database = Database(database_url("cases"), pool_size=1)
+    seed_guides(database)
+    with database.transaction() as session:
         for department in DEPARTMENTS:
             subscriptions.add_own_subscription(session, department, "cases", created_by="demo", now=now)
         seed_registers(session, os.environ.get("ONEHALL_DEMO_REGISTERS_URL"), now)

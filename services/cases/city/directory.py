@@ -23,6 +23,8 @@ _SHORT_NAMES: Final = {
 }
 """The English names that pages have always shown for these departments, unless a city declares them."""
 _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
+_DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}
+"""The third district of the demo's guides. The shipped file cannot have it, because upgraded platforms show that."""
 _DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
 
 
@@ -35,6 +37,7 @@ def entered(version: Version, file: Path | None) -> Directory:
 
 def of_demo() -> Directory:
     directory: Any = _shipped()
+    directory["regions"].append(deepcopy(_DEMO_COUNTY))
     for entry in (*directory["offices"], *directory["halls"], *directory["referrals"]):
         if entry.pop("hours", None):
             entry["opening"] = deepcopy(_DEMO_HOURS)
