@@ -18,6 +18,7 @@ from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, ServiceError
+from gateway import city
 from gateway.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
@@ -140,6 +141,8 @@ class Sealer:
         stored = await in_thread(self._store.read, task["id"], documents.UNSEALED_PART)
         if stored is not None:
             return stored
+        # the document bears the name and the colour of the platform, and this process does not poll for them
+        await city.refresh(self._rpc)
         pdf = await render_result(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
         # without a line break at its end, the signature that follows would break the rules for archives (ISO 19005-2,
         # 6.1.9)

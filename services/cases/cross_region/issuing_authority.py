@@ -39,7 +39,7 @@ def issuer_of(
     is_own = department in (None, item.department)
     code = item.authority if is_own else str(department)
     known = catalogue.authority_name(item) if is_own else catalogue.department_name(code)
-    # the process that gets seals has no directory, and would print the code
+    # the process that gets seals may have no directory, and would print the code
     known = known or department_codes.name_of(code)
     office = places.issuers.get((code, region[:6]))
     if office is None:

@@ -30,6 +30,7 @@ from services.cases.second_officer.domain import UNDO_WINDOW
 from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
+from tests.support.gateway.city import make_city, named
 from tests.support.servers.processes import SLOW
 
 pytestmark = pytest.mark.slow
@@ -84,6 +85,8 @@ class City(Office):
         """Handle an RPC of the process, which makes it over HTTP."""
         if call.name in self.unreachable:
             raise ServiceUnavailable("cases")
+        if call.method == "get_city":
+            return make_city({"name": named("云川政务服务网")})
         return self.within(getattr(official_seals, call.method), *call.args, actor=call.actor)
 
     def seal(self, adapter=None):
@@ -146,6 +149,13 @@ def test_the_first_download_lets_the_document_be_sealed_at_once(city):
     # other languages say that they are translations
     english = city.download(number, "en")
     assert (english["sealed"], english["has_seal"]) == (None, True)
+
+
+def test_the_sealed_document_bears_the_name_of_the_platform(city):
+    number = city.approve()
+    city.later = SOON
+    city.seal()
+    assert "云川政务服务网" in PdfReader(io.BytesIO(city.sealed(number))).pages[0].extract_text()
 
 
 def test_everybody_can_compare_the_sealed_document(city):
