@@ -47,6 +47,8 @@ from services.cases.workflow.states import (
     UNDER_WAY,
 )
 from services.notify.bulletins import cross_posts
+from services.notify.custom_templates.commands import offered
+from services.notify.custom_templates.validation import fields_of
 from services.notify.domain import FALLBACKS
 from services.notify.preferences import topics
 from services.notify.preferences.domain import FREQUENCIES
@@ -306,3 +308,8 @@ def test_a_counter_has_one_name_in_traditional_characters() -> None:
     catalogues = find_files("gateway/locales/zh-Hant", "*.po")
     for path in (*catalogues, Path("services/notify/templates/zh-Hant.yaml")):
         assert not re.search("櫃[檯台位]", path.read_text(encoding="utf-8")), path.name
+
+
+def test_the_editor_of_notifications_can_explain_every_field():
+    fields = {field for event in offered() for field in fields_of(event)}
+    assert {field for field in fields if f"texts.field-{field}" not in CATALOGUES[DEFAULT]} == set()
