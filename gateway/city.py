@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Final
 from chassis.util.poll_intervals import scaled
 from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code
 from contracts.errors import ServiceUnavailable
+from contracts.regions import significant
 from gateway.rpc_methods import cases
 
 if TYPE_CHECKING:
@@ -49,6 +50,12 @@ class CurrentCity:
         self._offices = {each["code"]: each for each in self.directory["offices"]}
         self._halls = {each["code"]: each for each in self.directory["halls"]}
         self.open_regions = [each for each in self.directory["regions"] if not each.get("closed")]
+        self._office_areas = {
+            (each["department"], each["region"][:digits])
+            for each in self.directory["offices"]
+            for digits in (2, 4, 6)
+            if not each.get("closed")
+        }
         self.open_departments = [each for each in self.directory["departments"] if not each.get("closed")]
         self.open_offices = [each for each in self.directory["offices"] if not each.get("closed")]
         self.open_halls = [each for each in self.directory["halls"] if not each.get("closed")]
@@ -66,6 +73,10 @@ class CurrentCity:
 
     def office(self, department: str, region: str) -> Office | None:
         return self._offices.get(office_code(department, region))
+
+    def has_office_within(self, department: str, area: str) -> bool:
+        """Whether a department has an open office in this area or a part of it. A township counts as its county."""
+        return (department, significant(area)) in self._office_areas
 
     def hall(self, code: str | None) -> Hall | None:
         return self._halls.get(code or "")

@@ -56,8 +56,7 @@ def find_hall(code: str) -> Hall:
 def sits_at(hall: Hall, department: str) -> bool:
     if hall.get("departments"):
         return department in hall["departments"]
-    office = city.current().office(department, hall["region"])
-    return office is not None and not office.get("closed")
+    return city.current().has_office_within(department, hall["region"])
 
 
 def departments_at(hall: Hall) -> list[Department]:

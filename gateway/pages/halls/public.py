@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any, Final
 
 from fastapi import APIRouter
@@ -14,7 +14,7 @@ from contracts.city import Hall
 from gateway import city
 from gateway.pages.halls.hours_text import days_text, status_text
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
-from gateway.web.page import ThisPage
+from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches
 
 router = APIRouter(prefix="/halls")
@@ -35,7 +35,7 @@ async def list_halls(page: ThisPage, q: SearchText = "", item: SearchText = "") 
     districts: dict[str, list[Any]] = {each["code"]: [] for each in known.directory["regions"]}
     for hall in halls:
         status = status_text(calendars.status_of(hall), calendars.now, page.translate)
-        districts.setdefault(hall["region"], []).append((hall, status))
+        districts.setdefault(hall["region"], []).append((hall, status, _usual_hours(hall, page, day_of(calendars.now))))
     return page.render(
         "halls/list.html",
         districts={region: rows for region, rows in districts.items() if rows},
@@ -44,6 +44,10 @@ async def list_halls(page: ThisPage, q: SearchText = "", item: SearchText = "") 
         department=department if of_department else "",
         is_long=len(halls) > SHORT_LIST,
     )
+
+
+def _usual_hours(hall: Hall, page: Page, today: date) -> list[str]:
+    return format_clauses(hall["opening"], page.translate.language, closed_from=today) if "opening" in hall else []
 
 
 def _texts_of(hall: Hall) -> list[str]:
@@ -65,7 +69,9 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         now=status_text(calendars.status_of(found), calendars.now, translate),
         days=days_text(found["opening"], calendar, today, DAYS_SHOWN, translate) if calendar else [],
         unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
-        usual=format_clauses(found["opening"], translate.language, closed_from=today) if "opening" in found else [],
+        usual=_usual_hours(found, page, today),
         map_url=map_url_of(found),
-        departments=[(each, city.current().office(each["code"], found["region"])) for each in departments_at(found)],
+        departments=[
+            (each, city.current().office(each["code"], found["region"][:6])) for each in departments_at(found)
+        ],
     )

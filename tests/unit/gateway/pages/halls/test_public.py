@@ -65,8 +65,8 @@ def site(monkeypatch: pytest.MonkeyPatch) -> Site:
 def test_list_has_the_open_halls_by_district_with_one_call(site: Site) -> None:
     text = site.text("/halls")
     assert (
-        "广安区 城东&lt;b&gt;政务大厅 休息中 今天 13:30 开门 人民路1号 四川省广安市前锋区 城西便民中心 逢集日上午"
-        in text
+        "广安区 城东&lt;b&gt;政务大厅 休息中 今天 13:30 开门 工作日 9:00–12:00、13:30–17:00 周六 9:00–11:00 "
+        "暂停办理：2026年10月9日 人民路1号 四川省广安市前锋区 城西便民中心 逢集日上午" in text
     )
     assert "老大厅" not in text
     assert [name for name, _, _ in site.rpc.calls] == ["cases.get_calendars"]
@@ -135,3 +135,12 @@ def test_api_has_the_halls_with_their_status(site: Site) -> None:
     assert (east["status"]["opens_at"], east["departments"]) == ("2026-09-30T13:30:00+08:00", ["civil-affairs"])
     assert (west["status"], west["hours"]["en"]) == (None, "逢集日上午")
     assert site.client.get("/api/v1/halls/old").json()["is_closed"] is True
+
+
+@pytest.mark.parametrize(("region", "is_there"), [("511600", True), ("511602001", True), ("511603", False)])
+def test_halls_of_a_city_and_a_township_have_the_departments_of_their_counties(
+    site: Site, region: str, is_there: bool
+) -> None:
+    closed = OFFICE | {"code": "human-resources.511602", "department": "human-resources", "closed": True}
+    set_city(halls=[EAST | {"region": region}], offices=[OFFICE, closed])
+    assert re.findall(r'\?department=(.+?)"', site.html("/halls/east")) == (["civil-affairs"] if is_there else [])
