@@ -17,6 +17,8 @@ from cli.common import next_steps
 from cli.common.i18n import ENGLISH, display_width, translate
 
 EXIT_WRONG, EXIT_UNSEEN = 1, 2
+_MAX_COLUMN = 60
+"""A longer subject, such as all offices of an import, does not push the other lines off the screen."""
 
 
 class State(StrEnum):
@@ -87,7 +89,7 @@ scripts."""
 
 def _print(lines: Sequence[Line], language: str) -> None:
     measure = len if language == ENGLISH else display_width
-    width = max((measure(line.what) for line in lines), default=0)
+    width = max((each for line in lines if (each := measure(line.what)) <= _MAX_COLUMN), default=0)
     for line in lines:
         since = ""
         if at := line.since or line.at:
