@@ -192,7 +192,7 @@ def _to_check(city: _City, item: Description, template: ServiceItem) -> Iterator
         yield f"what applicants bring: {'; '.join(brought) or 'nothing'}"
         office = office_code(item["department"], item["region"][:6])
         if not any(each["code"] == office and each.get("name") for each in city.directory["offices"]):
-            yield f"the issuer: results say {_name_of(item)} until the directory has the full name of its office"
+            yield f"the issuer: results bear a name made from {_name_of(item)} until its office has a full name"
     if more := templates.things_to_check(template.code):
         yield more
 

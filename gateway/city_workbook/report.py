@@ -144,6 +144,9 @@ def _text(found: Message, translate: Catalogue) -> str:
     rule = found["rule"]
     if rule.startswith(DIRECTORY_RULE):
         return directory_errors.message_of(rule.removeprefix(DIRECTORY_RULE), found["values"], translate.language)
+    if rule == "free-text":
+        reason = translate(f"entries.unread-{found['values']['problem']}", text=found["values"]["unread"])
+        return translate("workbook.rule-free-text", reason=reason)
     key = f"workbook.rule-{rule}"
     # a newer service may know more rules
     return translate(key if key in translate else "workbook.rule-invalid", **(LIMITS | found["values"]))

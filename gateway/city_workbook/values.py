@@ -147,7 +147,7 @@ def update_hours(entry: Entry, row: Row, names: Names) -> None:
         return
     parsed, remark = opening_hours.parse(typed), "" if is_nothing(row["hours"]) else row["hours"]
     if parsed.opening is None:
-        row.note("opening", "free-text", unread=parsed.unread)
+        row.note("opening", "free-text", unread=parsed.unread, problem=parsed.problem)
         entry.pop("opening", None)
         text = "；".join(filter(None, (*typed.splitlines(), *remark.splitlines())))
         entry["hours"] = text_for(entry, "hours", text, row, "opening")

@@ -69,6 +69,8 @@ def _code_page(page: Page, way: str, next_url: str | None, challenge: str, error
         422 if error else 200,
         way=way,
         challenge=challenge,
+        is_test_email=next_url == "/operator/checklist",
+        is_local=not page.request.app.state.settings.is_production,
         fault=error,
         back=_form_url(way, next_url),
         action=with_next(f"{HERE}/address/{way}/code", next_url),

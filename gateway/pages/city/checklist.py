@@ -23,7 +23,7 @@ router = APIRouter(prefix="/operator")
 CHECKLIST: Final = "/operator/checklist"
 STAFF: Final = "/operator/staff"
 _NEEDED: Final = ("name", "privacy_controller", "privacy_contact")
-_ADVISED: Final = ("logo", "icp_number")
+_ADVISED: Final = ("logo", "icp_number", "owner", "privacy_notice")
 """A platform in a closed network has no ICP number, so these settings do not keep it from being ready."""
 
 

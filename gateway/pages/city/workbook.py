@@ -17,7 +17,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
-from contracts.errors import NotPermitted, TextChanged
+from contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
 from contracts.staff_import import StaffImportResult, StaffRow
 from gateway import city
 from gateway.city_workbook import importing, tasks
@@ -93,7 +93,11 @@ async def preview(page: ThisPage) -> Response:
     _require_operator(page)
     if not content:
         return _render(page, 422, fault=page.translate("workbook.choose-file"))
-    reviewed = await importing.review(bytes(content), _Services(page), disable_missing="disable_missing" in form.fields)
+    disable_missing = "disable_missing" in form.fields
+    try:
+        reviewed = await importing.review(bytes(content), _Services(page), disable_missing=disable_missing)
+    except ServiceUnavailable:
+        return _render(page, 503, fault=page.translate("workbook.not-checked"))
     return await _preview(page, bytes(content), reviewed)
 
 
@@ -105,6 +109,13 @@ async def confirm(page: ThisPage) -> Response:
     shown = await asyncio.to_thread(_open, page.request, text_in(posted, "sealed"))
     if shown is None or shown["by"] != page.signed_in.actor.subject:
         return _render(page, 422, fault=page.translate("workbook.expired"))
+    try:
+        return await _import(page, shown)
+    except ServiceUnavailable:
+        return _render(page, 503, fault=page.translate("workbook.interrupted"))
+
+
+async def _import(page: Page, shown: dict[str, Any]) -> Response:
     content, services = shown["content"], _Services(page)
     reviewed = await importing.review(content, services, disable_missing=shown["disable_missing"])
     if reviewed.digest != shown["digest"] or reviewed.plan["errors"]:

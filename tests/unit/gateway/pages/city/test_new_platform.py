@@ -58,7 +58,14 @@ def test_a_ready_platform_begins_with_the_staff_and_keeps_its_checklist():
     assert len([name for name, _, _ in rpc.calls if name != "identity.get_web_session"]) == 2
     assert "All steps are done" in html
     assert "have no officer yet: Civil Affairs" in html
-    assert "also needs: the logo, the ICP number" in html
+    assert "also needs: the logo, the ICP number, who runs the site, the text of the privacy notice" in html
+
+
+@pytest.mark.parametrize(("query", "is_test"), [("?next=/operator/checklist", True), ("", False)])
+def test_the_page_for_the_code_of_the_test_email_says_where_to_find_it(query, is_test):
+    _, gateway = at("operator", begin_address_change="challenge")
+    response = gateway.post(f"/account/security/address/mail{query}", data={"address": "a@example.org"}, headers=POSTED)
+    assert (response.status_code, "onehall demo mails" in response.text) == (200, is_test)
 
 
 def test_operators_get_to_work_while_a_service_cannot_report():

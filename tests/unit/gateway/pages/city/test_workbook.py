@@ -1,5 +1,6 @@
 """The upload of a city's workbook: a preview first, and then exactly what it has shown."""
 
+import html
 import io
 import re
 import zipfile
@@ -7,6 +8,8 @@ import zipfile
 import pytest
 
 from contracts.city import empty_directory
+from contracts.errors import ServiceUnavailable
+from gateway.i18n import CATALOGUES
 from tests.support.factories.city_workbooks import SHEETS, workbook
 from tests.support.gateway.staff_admin import PAGE, POSTED, at
 
@@ -58,6 +61,23 @@ def test_only_the_differences_that_were_shown_are_saved(operator):
     done = confirm(gateway, again)
     assert saves(rpc) == ["cases.change_directory", "identity.import_staff", "identity.import_staff"]
     assert "/operator/staff/invitations" in gateway.get(done.headers["location"], headers=PAGE).text
+
+
+@pytest.mark.slow
+def test_the_preview_says_why_hours_cannot_be_read(operator):
+    halls = [["大厅名称", "所在区划", "办公时间"], ["市民中心", "临江区", "夏季 工作日 8:00-18:00"]]
+    preview = upload(operator[1], workbook(区划=SHEETS["区划"], 大厅=halls))
+    assert CATALOGUES["en"]("entries.unread-season", text="夏季 工作日 8:00-18:00") in html.unescape(preview.text)
+
+
+@pytest.mark.slow
+def test_after_a_timeout_the_page_says_whether_something_may_be_saved(operator):
+    rpc, gateway = operator
+    preview = upload(gateway, workbook(**SHEETS))
+    rpc.answers["identity.import_staff"] = ServiceUnavailable("identity")
+    interrupted, unchecked = confirm(gateway, preview), upload(gateway, workbook(**SHEETS))
+    assert (interrupted.status_code, "a part may be saved" in interrupted.text) == (503, True)
+    assert (unchecked.status_code, "nothing was saved" in unchecked.text) == (503, True)
 
 
 @pytest.mark.slow
