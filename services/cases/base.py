@@ -41,6 +41,11 @@ class CasesBase(RegionalService):
         catalogue.declared_names = city.places.departments
         return catalogue
 
+    def _newest_catalogue(self) -> Catalogue:
+        """Wait for the change that has woken a timer. Loading it apart would put all items into memory twice."""
+        CATALOGUE.refresh(self.database, CITY.current(self.database, self.settings).referrals)
+        return self.catalogue
+
     @property
     def places(self) -> Places:
         return CITY.current(self.database, self.settings).places

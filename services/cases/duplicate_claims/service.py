@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.runtime.timer import timer
-from services.cases.base import CATALOGUE, CITY, CasesBase, rpc_in_transaction
+from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.duplicate_claims import commands, queries
 from services.cases.encryption import ciphers_of
 
@@ -17,6 +17,5 @@ class DuplicateClaimEntrypoints(CasesBase):
     @timer(interval=300, wakes_on="catalogue_revision")
     def count_older_answers(self) -> None:
         """Read the answers of cases that were filed before their item named any, or by the previous release."""
-        # the catalogue in memory may not have what has just woken this timer
-        CATALOGUE.refresh(self.database, CITY.current(self.database, self.settings).referrals)
-        commands.backfill_hashes(self.database, self.catalogue, ciphers_of(*self._cases_keys).answers, read=_READ)
+        catalogue = self._newest_catalogue()
+        commands.backfill_hashes(self.database, catalogue, ciphers_of(*self._cases_keys).answers, read=_READ)

@@ -8,7 +8,6 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.catalogue import cache
 from services.cases.results import (
     backfill,
     commands,
@@ -72,10 +71,7 @@ class ResultEntrypoints(CasesBase):
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:
         """Find stored results that have the same value in a field that has become unique."""
-        with self.transaction() as tx:
-            # the catalogue in memory may not have what has just woken this timer
-            catalogue = cache.load(tx.session, tx.catalogue)
-        return backfill.check_unique(self.transaction, catalogue)
+        return backfill.check_unique(self.transaction, self._newest_catalogue())
 
     def _result_keys(self) -> ResultKeys:
         return ResultKeys(self.settings.cases_key.get_secret_value())
