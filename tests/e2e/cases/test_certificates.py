@@ -4,11 +4,9 @@ a form is begun."""
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
-import httpx2
 import pytest
 import yaml
 from PIL import Image
@@ -18,6 +16,7 @@ from pypdf import PdfReader
 from services.cases.catalogue import yaml_loader
 from services.cases.results.domain import last_day
 from tests.support.checks.accessibility import PHONE
+from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
     answer,
     base,
@@ -33,7 +32,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
     visiting,
 )
 from tests.support.factories.sample_files import PDF, picture
-from tests.support.servers.processes import wait_until
 from tests.variants import browser_variants, long, with_scripts
 
 pytestmark = pytest.mark.slow
@@ -59,20 +57,8 @@ def short_permit(onehall, platform, tmp_path_factory) -> str:
     file = tmp_path_factory.mktemp("items") / f"{SHORT}.yaml"
     file.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
     onehall("catalogue", "publish", str(file))
-    # each replica loads the catalogue by itself, and any of them may get the next RPC
-    replicas = [each.environment for each in platform.programs if each.process == "cases"]
-    wait_until("every replica has the new item", lambda: all(has_item(each, SHORT) for each in replicas))
+    wait_for_item(platform, SHORT)
     return SHORT
-
-
-def has_item(replica: Mapping[str, str], code: str) -> bool:
-    """Ask one replica of `cases`, which has these settings, for an item."""
-    response = httpx2.post(
-        f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
-        json={"args": [code], "kwargs": {}},
-        headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
-    )
-    return response.raise_for_status().json()["error"] is None
 
 
 def pressed(page: Page, selector: str) -> str:

@@ -1,0 +1,26 @@
+"""Waits for changes of the catalogue. Each replica loads it by itself, and any of them may get the next RPC."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import httpx2
+
+from onehall.local.platform import Platform
+from tests.support.servers.processes import wait_until
+
+
+def wait_for_item(platform: Platform, code: str, *, online: bool = True) -> None:
+    """Wait until the item can be filed at every replica of `cases`, or at none."""
+    replicas = [each.environment for each in platform.programs if each.process == "cases"]
+    wait_until("every replica knows the change", lambda: all(_is_online(each, code) == online for each in replicas))
+
+
+def _is_online(replica: Mapping[str, str], code: str) -> bool:
+    response = httpx2.post(
+        f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
+        json={"args": [code], "kwargs": {}},
+        headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
+    )
+    reply = response.raise_for_status().json()
+    return reply["error"] is None and bool(reply["result"]["online"])
