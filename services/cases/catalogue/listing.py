@@ -99,7 +99,8 @@ def list_items(
 
 def _browse(catalogue: Catalogue, filters: Filter, folding: Folding | None) -> Selection:
     cached, key = _WITHOUT_QUERY.setdefault(catalogue, {}), repr((filters, folding))
-    cached[key] = cached.pop(key, None) or Selection(catalogue, catalogue.search(None).items, filters, folding)
+    known = cached.pop(key, None)
+    cached[key] = known or Selection(catalogue, catalogue.search(None).items, filters, folding)
     if len(cached) > _MAX_CACHED:
         del cached[next(iter(cached))]
     return cached[key]

@@ -151,6 +151,7 @@ def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
         "declarable": [],
         "seen": [],
         "fetched": [],
+        "waived": [],
         **changes,
     }
 
