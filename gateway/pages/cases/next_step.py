@@ -162,10 +162,11 @@ def _fetch(shown: Shown) -> NextStep | None:
     if is_replaced(shown.file):
         return NextStep(shown.translate("next.replaced", name=shown.translate.pick(result["name"])), is_wish=True)
     there = shown.file["result"]
-    if there and there.get("has_file") and not result["electronic"] and "download" in result.get("delivery", ()):
+    is_download = "download" in result.get("delivery", ())
+    if there and there.get("has_file") and not result["electronic"] and is_download:
         # a kiosk redirects this to the page of the result, which says where to get the file
         return NextStep(shown.translate("result-file.ready"), shown.translate("result-file.get"), "/result/file")
-    is_online = there is not None and result["electronic"]
+    is_online = there is not None and (result["electronic"] or is_download)
     text = shown.translate(
         "next.result-online" if is_online else "next.result-paper", name=shown.translate.pick(result["name"])
     )

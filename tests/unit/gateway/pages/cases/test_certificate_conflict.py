@@ -75,6 +75,18 @@ def test_the_applicant_reads_that_a_newer_certificate_is_valid_instead(status: s
     assert step.text == translate(text, name=ITEM["name"]["en"])
 
 
+@pytest.mark.parametrize(("delivery", "text"), [("download", "next.result-online"), ("counter", "next.result-paper")])
+def test_a_decision_that_can_be_downloaded_is_not_called_a_paper(delivery: str, text: str) -> None:
+    file = FILE | {
+        "case": CASE | {"status": "closed", "decision": "approved"},
+        "item": ITEM | {"result": {"name": ITEM["name"], "electronic": False, "delivery": [delivery]}},
+        "result": {"form": "decision", "decision": "approved", "status": "valid"},
+    }
+    step = next_step(Shown(file, [], [], can_rate=False, translate=translate))
+    assert step is not None
+    assert step.text == translate(text, name=ITEM["name"]["en"])
+
+
 def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
     lost = {"item": "birth", "item_name": dict.fromkeys(LANGUAGES, "Registration of birth")}
     part = {"item": "card", "item_name": ITEM["name"], "state": "accepted", "number": "OH-1", "department": "a"}
