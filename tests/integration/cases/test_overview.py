@@ -245,11 +245,11 @@ def test_popular_items_are_cached_for_ten_minutes(person):
     now = [0.0]
     popular = Popular(lambda: now[0])
     person.run(counted, item="often-filed")
-    assert popular.current(person.database)[0] == "often-filed"
+    assert next(iter(popular.current(person.database))) == "often-filed"
     person.run(counted.replace("900000", "990000"), item="filed-most")
-    assert popular.current(person.database)[0] == "often-filed"
+    assert next(iter(popular.current(person.database))) == "often-filed"
     now[0] = TTL_SECONDS
-    assert list(popular.current(person.database)[:2]) == ["filed-most", "often-filed"]
+    assert list(popular.current(person.database))[:2] == ["filed-most", "often-filed"]
     person.run("DELETE FROM event_figures WHERE department = 'overview' AND :applicant <> ''")
 
 

@@ -27,7 +27,7 @@ def upgrade() -> None:
     op.execute(
         "CREATE UNIQUE INDEX blank_forms_attached ON blank_forms (item, document, kind) WHERE discard_at IS NULL"
     )
-    op.execute("ALTER TABLE cases ADD COLUMN is_identified boolean NOT NULL DEFAULT false")
+    op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS is_identified boolean NOT NULL DEFAULT false")
 
 
 def downgrade() -> None:

@@ -310,7 +310,9 @@ def old_database(servers, monkeypatch, tmp_path):
 def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_database, monkeypatch):
     with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
-        session.execute(text("ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text"))
+        session.execute(
+            text("ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean")
+        )
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
         with monkeypatch.context() as previous_release:
