@@ -55,7 +55,9 @@ def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner |
         return ApprovalBanner(translate.pick(own), _picture_of(themes))
     # a theme about health is no bad news if it is about a child, such as insurance for a newborn
     is_sad = "death" in themes or (themes & _NEUTRAL and "child" not in themes)
-    if is_sad or item["kind"] == _RULING or not item.get("result"):
+    # nobody has chosen the occasion of these, and a funeral grant is a benefit like any other
+    is_unknown = item.get("generated") or themes <= {"benefits", "others"}
+    if is_sad or is_unknown or item["kind"] == _RULING or not item.get("result"):
         return None
     name = next(name for name, needed, _ in _OCCASIONS if needed <= themes)
     return ApprovalBanner(translate(f"good.{name}", result=translate.pick(item["result"]["name"])), _picture_of(themes))

@@ -52,11 +52,11 @@ def test_you_refers_to_the_reader() -> None:
 
 
 def good_news_title(
-    themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved"
+    themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved", **changes: object
 ) -> str | None:
     at = (datetime.now(UTC) - timedelta(days=days)).isoformat()
     events = ["case.approved", *(["case.result-revoked"] if is_revoked else [])]
-    item = ITEM | {"themes": themes, "result": RESULT, "kind": "public-service"}
+    item = ITEM | {"themes": themes, "result": RESULT, "kind": "public-service"} | changes
     history = [{"event": event, "at": at} for event in events]
     found = approval_banner_of({"case": CASE | {"decision": decision}, "item": item, "history": history}, TRANSLATE)
     return found.title if found else None
@@ -78,6 +78,10 @@ def test_congratulation_depends_on_the_themes(themes: list[str], key: str) -> No
 @pytest.mark.parametrize("themes", [["death"], ["death", "child"], ["health"], ["marriage"], ["illness", "benefits"]])
 def test_nobody_is_congratulated_on_something_sad(themes: list[str]) -> None:
     assert good_news_title(themes) is None
+
+
+def test_nobody_is_congratulated_on_an_unknown_occasion() -> None:
+    assert {good_news_title([]), good_news_title(["benefits"]), good_news_title(["old-age"], generated=True)} == {None}
 
 
 def test_no_congratulation_for_an_old_revoked_or_refused_result() -> None:
