@@ -27,6 +27,7 @@ _HEADER_ROWS: Final = 20
 _WITH_REMARK: Final = re.compile(r"(.+?)[(\[【/](?:单位)?(.+?)[)\]】]?")
 _SUBHEADING: Final = re.compile("[(（]?[一二三四五六七八九十]+[、)）]")
 _APPLICATION: Final = re.compile("[补新申换代开停续]办$")
+_DITTO: Final = re.compile(r"\s*[(（]?(?:同\s*[上前]|〃)[)）。]?\s*")
 _ERROR_PAGE: Final = re.compile(
     r"<!doctype|<html|[45]0[0-4] (?:not found|forbidden|bad gateway|internal|service|gateway)", re.IGNORECASE
 )
@@ -163,11 +164,13 @@ class TableReader:
         width, skipped = len(table.headings), len(self._report.skipped)
         # Excel leaves out empty cells at the end of a line, and other programs add some
         min_cells = max(table.columns.get(column, 0) for column in CORE) + 1
-        for number, cells in rows:
+        above: dict[int, str] = {}
+        for number, written in rows:
             line = Line(table.line.table, number)
             # printed lists have a header on each page
-            if cells == table.headings:
+            if written == table.headings:
                 continue
+            cells = [above.get(at, "") if _DITTO.fullmatch(cell) else cell for at, cell in enumerate(written)]
             filled.update(index for index, cell in enumerate(cells[:width]) if cell.strip())
             picked = {
                 column: cells[at] for column, at in table.columns.items() if at < len(cells) and cells[at].strip()
@@ -181,6 +184,9 @@ class TableReader:
             else:
                 cleaned = {column: text for column, cell in picked.items() if (text := self._clean(line, column, cell))}
                 table.rows += self._rows_of(table, Row(line, table.units | cleaned), cells)
+                # a row with only a further material does not hide the cells of its service
+                is_service = not picked.keys().isdisjoint(NAMES)
+                above |= {at: cell for at, cell in enumerate(cells) if is_service or cell.strip()}
             if max(len(table.rows), len(self._report.skipped) - skipped) > MAX_ROWS:
                 raise BrokenTable(number, self._report.text("more than {count:,} rows; split the list", count=MAX_ROWS))
         columns = {index: column for column, index in table.columns.items()}

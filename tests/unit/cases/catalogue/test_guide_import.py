@@ -343,3 +343,24 @@ def test_every_message_is_translated_with_its_values():
     chinese, values = i18n.catalogue("zh-Hans", "catalogue_import"), re.compile("{.*?}").findall
     assert messages == chinese.keys()
     assert [each for each in messages if sorted(values(each)) != sorted(values(chinese[each]))] == []
+
+
+def test_ditto_means_the_cell_above():
+    table = [
+        ["事项名称", "实施主体", "所属县区", "需提交的资料", "办理地点", "电话"],
+        ["临时救助", "民政局", "511602", "申请表", "二楼", "同上"],
+        ["", "", "", "户口簿", "", ""],
+        ["高龄津贴", "同上", "〃", "身份证", "同 上", ""],
+        ["收养登记", "同上", "同上", "同上", "（同上）", "同上"],
+    ]
+    sources = read(text_of(table)).sources
+    found = [(each["department"], each["region"], each["guide"]) for each in sources]
+    assert found == [("civil-affairs", "511602", {"place": "二楼"})] * 3
+    assert documents_of(sources[2]) == [{"name": "身份证"}]
+
+
+def test_a_material_that_is_a_conditional_sentence_is_optional():
+    optional = ["由亲属办理的还应出具关系证明", "没有食堂的单位，应提供供餐合同", "如在外地参保，需提供参保证明"]
+    required = ["医院出具的证明", "有资质的单位出具的报告", "如实填写，提交申请表", "身份证；如代办，需提供委托书"]
+    source = source_of(*({"材料名称": name} for name in optional + required))
+    assert [each["name"] for each in documents_of(source) if each.get("optional")] == optional
