@@ -99,6 +99,9 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
     keywords = (without_question_words(fold(word)) for word in description.get("keywords", {}).get("zh-Hans", ()))
     # some lists have pieces of the name, or several words in one, as their everyday words
     words = (word for word in keywords if _APPLY.sub("", word) not in texts[0].folded and " " not in word)
+    # a variant such as 参保人员死亡情形 does not say what it is about, but its main item does
+    main = fold(description.get("main_item", {}).get("zh-Hans", ""))
+    subject = [main] if len(set(main) - set(name)) > len(main) / 2 else []
     return Entry(
         code=description["code"],
         texts=texts,
@@ -113,7 +116,7 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
         ),
         is_curated=is_curated,
         is_done_here=is_curated,
-        names=(name, *everyday_names(name), *(() if is_curated else words)),
+        names=(name, *subject, *everyday_names(name), *(() if is_curated else words)),
         variants=variants_in(texts[0].folded),
     )
 

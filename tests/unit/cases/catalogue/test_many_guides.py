@@ -123,3 +123,16 @@ def test_building_the_index_lets_other_calls_run(monkeypatch):
     assert catalogue.index
     # once each for the entry, its words and its names
     assert len(pauses) == 3 * len(GUIDES)
+
+
+def test_a_guide_of_an_unknown_department_gets_themes_by_its_name():
+    expected = {"失业保险金申领": ("benefits", "work"), "丧葬费申领": ("death",), "养犬登记": ("others",)}
+    items = {name: ServiceItem(guide("any", name).description | {"department": "bureau"}) for name in expected}
+    assert {name: item.themes for name, item in items.items()} == expected
+
+
+def test_a_variant_that_names_only_a_situation_is_named_by_its_main_item():
+    main = guide("main", "居民养老保险注销登记").name
+    variant = ServiceItem(guide("death", "参保人员死亡情形").description | {"main_item": main})
+    city = Catalogue([variant], referrals=CITY.referrals)
+    assert {first(city, q) for q in ("养老保险注销", "居民养老保险注销登记")} == {"参保人员死亡情形"}
