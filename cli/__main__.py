@@ -9,6 +9,7 @@ from importlib.util import find_spec
 
 import click
 
+from chassis.runtime.run import ignore_import_warnings
 from chassis.util.startup_tuning import fast_imports
 from cli.common.outage_messages import is_of_another_release, unavailable
 from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
@@ -79,6 +80,7 @@ def onehall() -> None:
 
 def main() -> None:
     require_one_package()
+    ignore_import_warnings()
     try:
         onehall(prog_name="onehall", standalone_mode=False)
     except click.ClickException as error:

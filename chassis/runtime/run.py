@@ -30,13 +30,18 @@ half as long as the hash itself.
 """
 
 
-def run(path: str, *, keeps_blocks: bool = False) -> None:
-    """Run a Nameko service until SIGTERM or SIGINT. `path` names its class: `package.module:Class`. `keeps_blocks` is
-    for `chassis.util.startup_tuning`."""
+def ignore_import_warnings() -> None:
+    """Hide the warnings that importing eventlet causes. Operators can do nothing about them."""
     # eventlet warns at every start that it is deprecated; docs/develop/reasons/events.md says why we use it
     warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
     # dnspython, which eventlet loads, names every kind of key that DNSSEC has; we use no DSA
     warnings.filterwarnings("ignore", message="DSA is deprecated")
+
+
+def run(path: str, *, keeps_blocks: bool = False) -> None:
+    """Run a Nameko service until SIGTERM or SIGINT. `path` names its class: `package.module:Class`. `keeps_blocks` is
+    for `chassis.util.startup_tuning`."""
+    ignore_import_warnings()
     with fast_imports(keeps_blocks=keeps_blocks):
         import eventlet
         from eventlet.support.psycopg2_patcher import make_psycopg_green

@@ -20,7 +20,7 @@ from cli.common.settings_and_databases import cases_database
 from contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache, directory_checks, publishing, store, withdrawal, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import LANGUAGES, WITHDRAWN, Catalogue
+from services.cases.catalogue.model import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
 from services.cases.catalogue.source.checks import Report, check_files
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import apply, plan_files
@@ -69,6 +69,7 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     report.warnings += [item_error(code, "", "stays-withdrawn", code=code) for code in plan.skipped]
     report.warnings += _warnings_of_directory(each.description for each in plan.versions.values())
     _print_warnings(report, language)
+    catalogue_opening.warn_of_missing_officers([ServiceItem(each.description) for each in plan.versions.values()])
     _warn_of_old_files(database, (each.content for each in report.files if not each.is_source))
     click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 from collections import Counter
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Final
 
 import click
@@ -18,6 +20,7 @@ from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database, identity_database
 from contracts.actors import Actor
 from contracts.city import Directory
+from contracts.errors import ServiceUnavailable
 from contracts.item_opening import DepartmentItem
 from services.cases.catalogue import cache
 from services.cases.catalogue.directory_checks import Departments
@@ -123,14 +126,29 @@ def _possible(rows: Sequence[DepartmentItem], states: Sequence[str], undone: str
     return [row["code"] for row in rows if row["state"] in states]
 
 
-def _with_officers(catalogue: Catalogue, directory: Directory, items: Sequence[ServiceItem]) -> list[str]:
-    """Return the codes of the items on whose cases an officer can work, and name the offices that have none."""
+def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:
+    """Name the open items whose cases nobody would see."""
+    # publishing also works with the database of `cases` alone
+    if not os.environ.get("ONEHALL_IDENTITY_DATABASE_URL"):
+        return
+    with suppress(SystemExit, ServiceUnavailable):
+        staffed = _staffed(city_context.read_directory(None)[0], items)
+        line = translate("warning: people can apply for {code}, but it has no officer; add one at /operator/staff")
+        print_errors(line.format(code=item.code) for item in items if item.is_online and item not in staffed)
+
+
+def _staffed(directory: Directory, items: Sequence[ServiceItem]) -> set[ServiceItem]:
     with identity_database().transaction() as session:
         posts = staff.list_officer_posts(session)
     places = Places.of(directory)
     officers = [Actor("officer", "", roles=("officer",), department=each.department, hall=each.hall) for each in posts]
     officers = [with_region(each, places) if each.hall else each for each in officers]
-    staffed = {item for item in items if any(queries.can_work_on(each, item) for each in officers)}
+    return {item for item in items if any(queries.can_work_on(each, item) for each in officers)}
+
+
+def _with_officers(catalogue: Catalogue, directory: Directory, items: Sequence[ServiceItem]) -> list[str]:
+    """Return the codes of the items on whose cases an officer can work, and name the offices that have none."""
+    staffed = _staffed(directory, items)
     if lacking := Counter((item.department, item.region) for item in items if item not in staffed):
         line = translate("{count:,} left out: {name} ({code}) has no officer for the region {region}")
         print_errors(

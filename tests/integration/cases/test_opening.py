@@ -126,7 +126,7 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
     assert (found["is_withdrawn"], found["is_outdated"]) == (False, False)
 
 
-def test_the_command_opens_only_where_an_officer_works(parks, identity_database):
+def test_the_command_opens_only_where_an_officer_works(parks, identity_database, tmp_path):
     environment = {
         "ONEHALL_ENVIRONMENT": "local",
         "ONEHALL_BASE_URL": "http://localhost:8000",
@@ -154,5 +154,13 @@ def test_the_command_opens_only_where_an_officer_works(parks, identity_database)
     assert run_command(environment, "catalogue", "open", *whole) == "2 opened, 0 open already, 3 left out\n"
     assert parks.online() == {"dog", "tree"}
     assert run_command(environment, "catalogue", "close", *whole) == "2 closed, 3 closed already, 0 left out\n"
+    source = tmp_path / f"{parks.item('own')}.yaml"
+    source.write_text(
+        f"{{code: {source.stem}, name: 认养绿地, department: {parks.code}, region: 511602, promised_days: 1,"
+        " statutory_days: 2, regions: {510104: {}}}"
+    )
+    status, _, errors = call_command(environment, "catalogue", "publish", str(source))
+    assert (status, errors.count("no officer")) == (0, 1)
+    assert f"{source.stem}-510104, but it has no officer" in errors
     run_command(environment, "user", "disable", "olga")
     assert "no officer for the region 511602" in refused("open", *whole)

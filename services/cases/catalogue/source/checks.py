@@ -122,7 +122,8 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
             _remove(source, each)
         source = _recover(source, _source_schema())[0]
     file.items[code] = source
-    report.errors += _as_errors(code, [*violations, *misplaced])
+    report.errors += _as_errors(code, [*map(_with_document_advice, violations), *misplaced])
+    report.warnings += _as_errors(code, _unsplit_lists(source))
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
         report.errors += [item_error(code, f"$.{key}", "missing-limit", name=key) for key in missing]
@@ -140,6 +141,24 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
         if removed.isdisjoint(_WORD.findall(error.reason)):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
     report.descriptions.append(description | {"code": code})
+
+
+def _with_document_advice(violation: Violation) -> Violation:
+    """Explain a list of documents' bare names, whose indentation is not the problem."""
+    match violation.keys:
+        case ("documents", int()) if violation.message == localize("type-object"):
+            return replace(violation, message=localize("document-code"))
+    return violation
+
+
+def _unsplit_lists(part: dict[str, Any], keys: tuple[str, ...] = ()) -> Iterator[Violation]:
+    """Find lists such as [甲，乙]. A Chinese keyboard types a comma at which YAML does not split."""
+    for key, value in part.items():
+        match value:
+            case dict():
+                yield from _unsplit_lists(value, (*keys, key))
+            case [str(text)] if re.search("[，、]", text):
+                yield Violation((*keys, key), localize("wide-comma", text=text))
 
 
 def _errors_of_description(description: Description) -> list[ItemError]:

@@ -343,6 +343,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "表單裏已經有 {name}，請刪除或改名",
         "the form asks {name} already; remove or rename this one",
     ),
+    "wide-comma": (
+        "“{text}”被当作一项；如果是多项，请用半角逗号分隔",
+        "「{text}」被當作一項；如果是多項，請用半角逗號分隔",
+        "{text} is read as one entry; separate several with half-width commas",
+    ),
+    "document-code": (
+        "每项材料写成一行“编码: 名称”，不加短横线，例如 identity: 身份证",
+        "每項材料寫成一行「編碼: 名稱」，不加短橫線，例如 identity: 身份證",
+        "write each document as a line `code: name` without a dash, such as identity: 身份证",
+    ),
     "other-kind": (
         "请删除，或者把 kind 改为：{kinds}",
         "請刪除，或者把 kind 改為：{kinds}",

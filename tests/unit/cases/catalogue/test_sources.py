@@ -1,6 +1,8 @@
 """Short sources: what they compile to, and what editors read about their errors. The examples are the manual's."""
 
 import re
+import subprocess
+import sys
 
 import pytest
 import yaml
@@ -152,3 +154,18 @@ def test_files_are_checked_without_a_platform_in_the_operators_language(check, t
     assert (code, output, "连接不到平台" in errors) == (0, "9 items, no faults\n", True)
     report = check_files(sorted(yaml_loader.SHIPPED.glob("*.yaml")), [])
     assert (report.errors, report.warnings) == ([], [])
+
+
+def test_a_list_with_chinese_commas_gets_a_warning(check):
+    report = check(DOG + "keywords: [狗证、犬证]\nasks: {犬只: {size: {title: 体型, choices: [大，小]}}}\n")
+    assert [each.reason.partition(" is read as one")[0] for each in report.warnings] == ["狗证、犬证", "大，小"]
+
+
+def test_a_list_of_document_names_is_told_to_have_codes(check):
+    (error,) = check(DOG.partition("documents:")[0] + "documents: [身份证]\n").errors
+    assert "`code: name`" in error.reason
+
+
+def test_the_command_prints_no_warnings_of_libraries():
+    done = subprocess.run([sys.executable, "-m", "cli", "catalogue", "--help"], capture_output=True, check=True)
+    assert done.stderr == b""
