@@ -115,7 +115,8 @@ def _possible(rows: Sequence[DepartmentItem], states: Sequence[str], undone: str
     by_reason: dict[str, list[str]] = {}
     for row in rows:
         if row["state"] not in states:
-            reason = translate(_REASONS[row["state"]]).format(missing=", ".join(row["missing"]))
+            template = _REASONS[row["state"]]
+            reason = translate(template).format(missing=", ".join(row["missing"]))
             by_reason.setdefault(reason, []).append(row["code"])
     if by_reason and undone:
         refuse((f"{code}: {reason}" for reason, codes in by_reason.items() for code in codes), undone)

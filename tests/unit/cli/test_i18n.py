@@ -21,7 +21,11 @@ from tests.support.repository import ROOT, find_files
 from tests.support.servers.command_line import call_command
 
 CHINESE = ("zh-Hans", "zh-Hant")
-TRANSLATED_SOURCES = [*find_files("onehall/local", "*.py"), ROOT / "cli/common/output.py"]
+TRANSLATED_SOURCES = [
+    *find_files("onehall/local", "*.py"),
+    ROOT / "cli/common/output.py",
+    ROOT / "cli/commands/catalogue_opening.py",
+]
 
 
 @pytest.mark.parametrize(
