@@ -498,7 +498,7 @@ OF_MANY = {"list_known_facts"}
 OF_AREAS = {
     *("list_answers", "list_earlier_files"),
     *("list_made_requests", "list_asked_requests"),
-    "list_department_items",
+    *("list_department_items", "list_blank_forms", "list_draft_documents"),
     *("list_staff_for_sheet", "list_invited_staff"),
 }
 """The lists that are tested together with the rest of their area."""

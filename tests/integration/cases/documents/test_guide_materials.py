@@ -24,6 +24,7 @@ from services.cases.drafts.commands import begin_draft, save_draft
 from services.cases.drafts.queries import get_draft
 from services.cases.prefilling.commands import update_identified
 from tests.support.cases.transactions import opened
+from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT
 
 SOURCE = {
@@ -88,6 +89,22 @@ def test_only_the_newest_blank_is_offered_and_kept(call):
     with pytest.raises(NotFound):
         call(person, blank_forms.get_blank_form, *SLOT)
     assert call(SYSTEM, take_unwanted, now=later) == [new]
+
+
+def test_forms_and_a_drafts_documents_need_no_statement_for_each_material(cases_database):
+    counts = []
+    for size in (1, 20):
+        source = SOURCE | {"documents": {f"form-{n}": {"name": f"第{n}号登记表"} for n in range(size)}}
+        catalogue = Catalogue([ServiceItem(compile_source(source, online=True)[0] | {"version": 1})])
+        draft = str(uuid.uuid4())
+        with opened(cases_database, actor=citizen(), catalogue=catalogue, account=ACCOUNT) as tx:
+            begin_draft(tx, draft, ITEM.code, ACCOUNT)
+            get_draft(tx, draft)
+            with counting(cases_database) as statements:
+                assert len(get_draft(tx, draft)["documents"]["asked"]) == size
+                assert len(blank_forms.list_blank_forms(replace(tx, actor=EDITOR), ITEM.code)["documents"]) == size
+        counts.append(len(statements))
+    assert counts[0] == counts[1] > 0
 
 
 @pytest.mark.no_retry
