@@ -146,6 +146,8 @@ def join_and_approve(page: Page, platform) -> None:
         look(page)
 
 
+# the limit includes the start of a second platform
+@pytest.mark.timeout(600)
 def test_a_new_city_decides_its_first_case_and_shows_nothing_of_the_demo(platform, browser, base, tmp_path):  # noqa: F811
     photo = photo_of(tmp_path, "photo")
     with visiting(browser, base, "zh-Hans") as operator:

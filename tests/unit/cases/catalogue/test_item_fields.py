@@ -19,7 +19,7 @@ SIGNPOST = {
     "online": False,
 }
 NEEDED_TO_FILE = (
-    *("summary", "promised_days", "statutory_days", "day_unit", "fee", "legal_basis", "documents", "steps", "result"),
+    *("promised_days", "statutory_days", "day_unit", "documents", "steps", "result"),
     *("channels", "questions", "cross_region", "provisional_acceptance", "commitment", "form", "layout", "example"),
 )
 NEEDED_TO_BE_FOUND = ("code", "version", "online", "name", "kind", "department", "region", "level", "audience")
@@ -44,6 +44,11 @@ def error_paths(description: dict[str, Any]) -> list[str]:
 def test_online_item_requires_all_fields(name: str) -> None:
     reasons = [error.reason for error in item_rules.errors_of({key: ITEM[key] for key in ITEM if key != name})]
     assert f"'{name}' is a required property" in reasons
+
+
+@pytest.mark.parametrize("name", ["summary", "fee", "legal_basis"])
+def test_online_item_may_lack_what_service_guides_often_lack(name: str) -> None:
+    assert item_rules.errors_of({key: ITEM[key] for key in ITEM if key != name}) == []
 
 
 @pytest.mark.parametrize("name", NEEDED_TO_BE_FOUND)
