@@ -88,6 +88,8 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
     yield _ratio("start up to the first search", _start(city), _start(demo), "s", "1.30")
     baseline = _memory(demo)
     demo.down()
+    # the restart has closed the pooled connection
+    database.dispose()
 
     with database.transaction() as session:
         session.execute(_COPY, since)
