@@ -40,10 +40,12 @@ def patient_http_clients() -> Iterator[None]:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def new_citizens(platform: Platform, people: People) -> None:
-    """In each module, `citizen` and `citizen2` are new accounts."""
-    people.forget(*CITIZENS)
-    replace_citizens(platform.environment)
+def new_citizens(platform: Platform, request: pytest.FixtureRequest) -> None:
+    """In each module, `citizen` and `citizen2` are new accounts. A platform without the demo has neither."""
+    if platform.is_demo:
+        people: People = request.getfixturevalue("people")
+        people.forget(*CITIZENS)
+        replace_citizens(platform.environment)
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -45,11 +45,6 @@ def platform():
         yield platform
 
 
-@pytest.fixture(scope="module")
-def new_citizens():
-    """This platform has none of the demo's citizens to replace."""
-
-
 def require_own(text: str, where: str) -> None:
     """Links and form values may have a department's code, because nobody reads them."""
     assert NAME in text, where

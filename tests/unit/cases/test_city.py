@@ -165,7 +165,7 @@ def test_hours_are_the_opening_hours_with_coming_closed_days_and_the_free_text()
     referrals = service_referrals.of(directory.for_readers(CITY | {"referrals": [own]})["referrals"])
     hours = next(each for each in referrals if each.code == "school").contact.hours
     assert hours.keys() == {"zh-Hans", "zh-Hant", "en"}
-    assert hours["zh-Hant"].startswith("工作日 9:00–17:00")
+    assert hours["zh-Hant"].startswith("工作天 9:00–17:00")
     assert hours["zh-Hant"].endswith("；須預約")
     assert ("7月8日" in hours["zh-Hant"], "2001" in hours["zh-Hant"]) == (True, False)
 

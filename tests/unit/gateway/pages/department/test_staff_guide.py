@@ -53,7 +53,7 @@ def test_guide_shows_the_situations_of_the_users_role() -> None:
     assert {"wrong-decision", "calls", "away"} <= situations(officer)
     assert "wrong-decision" not in situations(clerk)
     assert "complaint" not in situations(officer)
-    assert situations(supervisor) - situations(officer) == {"overdue", "joins", "improve"}
+    assert situations(supervisor) - situations(officer) == {"overdue", "joins", "improve", "open-services"}
     # whoever is not signed in sees everything
     assert (
         situations(make_gateway_client(FakeRpc()))
