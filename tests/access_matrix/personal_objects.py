@@ -75,9 +75,13 @@ class PersonalObjects:
         return {each["id"] for each in listed.raise_for_status().json()["items"] if each["is_anonymous"]}
 
     def result(self) -> Parameters:
-        """Make a case with a result. Nobody has asked a second officer to confirm anything, so whoever may answer such
-        a request gets the response that there is none."""
-        return {"number": self._close()[0], "request": str(uuid.uuid4())}
+        """Make a case with a result and its file. Nobody has asked a second officer to confirm anything, so whoever
+        may answer such a request gets the response that there is none."""
+        number, permit = self._file(), {"file": ("permit.png", picture("PNG"))}
+        self._work(f"cases/{number}", action="accept")
+        _json_of(self._officer.api.post(f"/api/v1/cases/{number}/result/file", files=permit))
+        self._work(f"cases/{number}", action="approve")
+        return {"number": number, "request": str(uuid.uuid4())}
 
     def certificate(self) -> Parameters:
         return {"number": str(self._read(f"cases/{self._close()[0]}/result/details")["number"])}
