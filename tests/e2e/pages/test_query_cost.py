@@ -20,6 +20,7 @@ import pytest
 
 from chassis.config.settings import load
 from chassis.db.database import Database
+from chassis.domain.actor_region import RegionalService
 from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.runtime.service import Service
 from chassis.util import request_context
@@ -82,8 +83,10 @@ class InThisProcess(HttpTransport):
         service, settings, database = self._services[call.service]
         entrypoints = service()
         worker = SimpleNamespace(data=call.context, config={"settings": settings}, service_name=call.service)
-        actor = vars(next(each for each in service.__mro__ if "actor" in vars(each)))["actor"].get_dependency(worker)
-        for name, value in {"settings": settings, "database": database, "actor": actor}.items():
+        # a regional service derives its actor from the caller
+        provided = "caller" if issubclass(service, RegionalService) else "actor"
+        actor = getattr(service, provided).get_dependency(worker)
+        for name, value in {"settings": settings, "database": database, provided: actor}.items():
             setattr(entrypoints, name, value)
         with counting(database) as statements:
             try:
