@@ -35,12 +35,13 @@ NOT_TYPED = OF_QUESTIONS | {
     # on what somebody acts
     *("department", "encounter", "handler", "id", "instead_of", "key", "kind", "number", "place", "ratings"),
     *("rectification", "reference", "region", "request", "subscription", "topic", "user_code", "what", "which"),
+    "document",
     # where somebody is, and from which page they come
     *("acted", "after", "asked_at", "assigned", "awaited", "cursor", "latitude", "left", "longitude", "next"),
     *("found", "older", "shown"),
     # buttons
     *("act", "action", "begin", "change", "correct", "day", "decision", "delivery", "despite", "do", "does", "draft"),
-    *("newer", "outcome", "rate", "reply", "show", "sure", "use-colour"),
+    *("close", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),
 }
 """The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
 as something that they have typed."""

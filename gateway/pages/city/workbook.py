@@ -152,7 +152,12 @@ def _render(page: Page, status: int = 200, **values: Any) -> Response:
     }
     is_from_file = city.current().city["source"] == "file"
     return page.render(
-        "city/workbook.html", status, done=done, limits=LIMITS, is_from_file=is_from_file, **defaults | values
+        "city/workbook.html",
+        status,
+        done=done,
+        limits=page.translate("workbook.limits", **LIMITS),
+        is_from_file=is_from_file,
+        **defaults | values,
     )
 
 

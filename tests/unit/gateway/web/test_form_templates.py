@@ -49,6 +49,9 @@ class Anything:
 
     __repr__ = __html__ = __str__
 
+    def __format__(self, _: str) -> str:
+        return str(self)
+
     def __getattr__(self, name: str) -> Any:
         if name.startswith("__"):
             raise AttributeError(name)
@@ -85,6 +88,10 @@ class AllBranches(NodeTransformer):
         self.generic_visit(node)
         # the layout for kiosks is a template of its own, and would take the place of the usual one
         return [each for each in (*node.body, *node.elif_, *node.else_) if not isinstance(each, nodes.Extends)]
+
+    def visit_Name(self, node: nodes.Name) -> nodes.Node:  # noqa: N802 Jinja's name
+        # the branch that needs a call block is also taken when the macro has none
+        return nodes.Or(node, nodes.Name("anything", "load")) if node.name == "caller" else node
 
     def visit_For(self, node: nodes.For) -> list[nodes.Node]:  # noqa: N802 Jinja's name
         self.generic_visit(node)

@@ -90,7 +90,14 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         "withdrawn",
     }
     documents = schema["documents"]["items"]["properties"]
-    assert {*described["ItemDocument"]["properties"]} == {*documents, "items", "is_past", "is_printed"}
+    assert {*described["ItemDocument"]["properties"]} == {
+        *documents,
+        "items",
+        "is_past",
+        "is_printed",
+        "blank",
+        "sample",
+    }
     for name, part in (
         ("ItemStep", schema["steps"]["items"]),
         *((model, schema[field]) for model, field in (("ItemResult", "result"), ("Fee", "fee"))),
