@@ -21,6 +21,7 @@ from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit
+from tests.support.factories.sample_files import picture
 from tests.support.gateway.fakes import ACCOUNT, ID_NUMBER, make_gateway_client
 from tests.support.gateway.openapi_calls import Calls, Person, api_document
 
@@ -114,6 +115,7 @@ def have_a_case_decided(hall: Hall) -> None:
     code = hall.citizen.get(case)["progress_code"]
     hall.citizen.get(f"/progress/{number}?code={code}")
     hall.citizen.act(number, "correct", form=form)
+    officer.ask("POST", f"{case}/result/file", files={"file": ("permit.png", picture("PNG"))})
     officer.act(number, "approve")
     colleague = hall.person(sub="officer-who-doubts", roles=["officer"], department="civil-affairs")
     revocation = {"act": "revoke", "reason": "error", "note": "so"}
