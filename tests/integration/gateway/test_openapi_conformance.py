@@ -116,6 +116,8 @@ def have_a_case_decided(hall: Hall) -> None:
     hall.citizen.get(f"/progress/{number}?code={code}")
     hall.citizen.act(number, "correct", form=form)
     officer.ask("POST", f"{case}/result/file", files={"file": ("permit.png", picture("PNG"))})
+    # nothing checks uploads here, and an unchecked file blocks the approval
+    officer.send("DELETE", f"{case}/result/file").raise_for_status()
     officer.act(number, "approve")
     colleague = hall.person(sub="officer-who-doubts", roles=["officer"], department="civil-affairs")
     revocation = {"act": "revoke", "reason": "error", "note": "so"}
