@@ -12,6 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
+from chassis.domain.places import Office as RegionalOffice
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -28,7 +29,6 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.casework import assignable_officers, deadline_timers
 from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
-from services.cases.cross_region.office_directory import Office as RegionalOffice
 from services.cases.lists import worklist
 from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
