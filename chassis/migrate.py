@@ -16,7 +16,7 @@ from psycopg2.errors import UndefinedTable
 from chassis.config.settings import database_url
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
-from contracts import topology
+from contracts import release, topology
 
 if TYPE_CHECKING:
     from alembic.config import Config
@@ -95,6 +95,9 @@ def create(service: str) -> None:
         # an interrupted first migration leaves this table, without a row
         cursor.execute("DROP TABLE IF EXISTS alembic_version")
         cursor.execute((_versions(service).parent / "newest.sql").read_text(encoding="utf-8"))
+        if service in release.GATED_SERVICES:
+            # no earlier release has ever used this database
+            cursor.execute("INSERT INTO finished_releases (version) VALUES (%s)", (release.VERSION,))
         if service in topology.publishers():
             cursor.execute("SELECT (now() AT TIME ZONE 'UTC')::date")
             ((today,),) = cursor.fetchall()

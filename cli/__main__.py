@@ -41,6 +41,7 @@ MODULES = {
     "size": "cli.sizing.command",
     "source": "cli.commands.evidence_sources",
     "subscription": "cli.commands.subscriptions_and_agreements",
+    "upgrade": "cli.commands.upgrade",
     "upstream": "cli.commands.external_logins",
     "user": "cli.commands.users",
 }

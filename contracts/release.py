@@ -12,6 +12,9 @@ from pathlib import Path
 VERSION = "0.5.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
+GATED_SERVICES = ("cases",)
+"""The services with features that wait for `onehall upgrade finish` (`chassis.db.finished_releases`)."""
+
 UNKNOWN = "unknown"
 COMMIT = "ONEHALL_COMMIT"
 """The name of the environment variable with the commit. It overrides what the package has recorded."""
@@ -31,6 +34,11 @@ def commit() -> str:
 def describe() -> str:
     """Return version and commit as `--version` prints them."""
     return f"{VERSION} (commit {commit()})"
+
+
+def release_of(version: str) -> tuple[int, ...]:
+    """Return the major and the minor number of a version. A patch brings no features."""
+    return tuple(int(number) for number in version.split(".")[:2])
 
 
 def record_commit(folder: Path) -> None:

@@ -38,9 +38,9 @@ def file_of(service: str) -> Path:
 
 def dump_schema(url: str) -> str:
     """Return the SQL that makes a database like the one at `url`. The partitions of the history are left out, because
-    their months are those of the first start."""
+    their months are those of the first start, and so is the release that has created it."""
     pg_dump = str(database.binary("pg_dump"))
-    options = ["--no-owner", "--inserts", "--exclude-table=outbox_2*"]
+    options = ["--no-owner", "--inserts", "--exclude-table=outbox_2*", "--exclude-table-data=finished_releases"]
     done = subprocess.run([pg_dump, *options, url], env={"PGTZ": "UTC"}, capture_output=True, text=True, check=True)
     return as_statements(done.stdout)
 

@@ -14,10 +14,9 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db import change_log as change_log_store
-from chassis.db.database import Database
 from cli.common import parallel_checks
 from cli.common.output import Line, State, print_and_exit, with_json
-from cli.common.settings_and_databases import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, database_of, identity_database
 from contracts import topology
 from contracts.errors import ServiceUnavailable
 
@@ -108,7 +107,7 @@ def _items(since: datetime) -> list[Line]:
 
 
 def _logged_changes(service: str, since: datetime) -> list[Line]:
-    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+    with database_of(service).transaction() as session:
         rows = change_log_store.list_since(session, since)
     names = _user_names({row.changed_by for row in rows if row.changed_by and not row.changed_by.startswith("os:")})
     return [_line(row.kind, row.name, row.what, names.get(row.changed_by, row.changed_by), row.at) for row in rows]

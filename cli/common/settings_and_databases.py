@@ -54,5 +54,9 @@ def identity_database() -> Database:
 
 
 def cases_database() -> Database:
+    return database_of("cases")
+
+
+def database_of(service: str) -> Database:
     settings.load_local_environment()
-    return Database(settings.database_url("cases"), pool_size=1)
+    return Database(settings.database_url(service), pool_size=1)

@@ -18,7 +18,7 @@ from chassis.config import settings
 from chassis.observability import dependency_health, disk_space, statusz
 from chassis.util.state_folder import state_folder
 from cli.commands import queues
-from cli.common import next_steps, parallel_checks, process_status
+from cli.common import next_steps, parallel_checks, process_status, unfinished_upgrade
 from cli.common.findings import Finding, format_text
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import Line, State, parse_time, print_and_exit, with_json
@@ -93,7 +93,7 @@ def _find() -> list[Finding]:
         "logins": external_logins.read,
     }
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
-    of_cases |= {"places": places_file.find, "new": new_platform.find}
+    of_cases |= {"places": places_file.find, "new": new_platform.find, "upgrade": unfinished_upgrade.find}
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]

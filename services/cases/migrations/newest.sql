@@ -583,6 +583,11 @@ CREATE TABLE findings_counted (
     CONSTRAINT findings_counted_id_check CHECK (id)
 );
 
+CREATE TABLE finished_releases (
+    version text NOT NULL,
+    finished_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 CREATE TABLE outbox (
     id bigint NOT NULL,
     event_id uuid NOT NULL,
@@ -1119,7 +1124,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0089');
+INSERT INTO alembic_version VALUES ('0090');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1273,6 +1278,9 @@ ALTER TABLE ONLY findings_counted
 
 ALTER TABLE ONLY findings
     ADD CONSTRAINT findings_pkey PRIMARY KEY (number, kind, what, month);
+
+ALTER TABLE ONLY finished_releases
+    ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_pkey PRIMARY KEY (id);

@@ -1,0 +1,25 @@
+"""The feature gate of rolling upgrades: the releases for which `onehall upgrade finish` has run.
+
+A feature that replicas of the previous release would handle wrongly stays off until its release is finished.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from contracts.release import release_of
+
+_LIST: Final = text("SELECT version FROM finished_releases")
+_ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON CONFLICT DO NOTHING")
+
+
+def is_finished(session: Session, version: str) -> bool:
+    """Return whether the upgrade to this release, or to a later one, is finished."""
+    return any(release_of(each) >= release_of(version) for each in session.execute(_LIST).scalars())
+
+
+def add(session: Session, version: str) -> None:
+    session.execute(_ADD, {"version": version})

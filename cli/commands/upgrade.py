@@ -1,0 +1,62 @@
+"""The command `onehall upgrade finish`. It turns on the features that the previous release cannot handle."""
+
+from __future__ import annotations
+
+import sys
+
+import click
+
+from chassis.db import finished_releases
+from cli.common import process_status
+from cli.common.identity_context import note_change
+from cli.common.settings_and_databases import database_of
+from cli.common.unfinished_upgrade import list_unfinished_services
+from contracts.release import VERSION
+
+
+@click.group()
+def upgrade() -> None:
+    """Finish an upgrade."""
+
+
+@upgrade.command()
+@click.option("--yes", is_flag=True, help="Do not ask at a terminal.")
+def finish(yes: bool) -> None:
+    """Turn on the features that the previous release cannot handle.
+
+    All processes must run this release. Afterwards you cannot roll back any more, so wait until you trust it.
+    """
+    services = list_unfinished_services()
+    if not services:
+        click.echo(f"nothing changed: the upgrade to {VERSION} is finished already")
+        return
+    _require_only_this_release()
+    click.echo(f"All processes run {VERSION}. Once the upgrade is finished, you cannot roll back.")
+    if not yes and sys.stdin.isatty():
+        click.confirm("Finish it?", abort=True)
+        # the question may have been open for a long time
+        _require_only_this_release()
+    for service in services:
+        with database_of(service).transaction() as session:
+            finished_releases.add(session, VERSION)
+            note_change(session, "upgrade", service, f"to {VERSION} finished")
+    click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
+
+
+def _require_only_this_release() -> None:
+    try:
+        statuses = process_status.poll_all()
+    except process_status.ProcessesNotFound:
+        raise click.ClickException(
+            "nothing changed: the processes cannot be found from here. Run this where `onehall doctor` shows them"
+        ) from None
+    if others := sorted({each.process for each in statuses if each.status and each.status.get("version") != VERSION}):
+        raise click.ClickException(
+            f"nothing changed: these processes do not run {VERSION}: {', '.join(others)}. Upgrade them, and try again"
+        )
+    # a frozen process of the previous release may wake up, and releases 0.1 and 0.2 report no status at all
+    if silent := sorted(each.name for each in statuses if each.status is None):
+        raise click.ClickException(
+            f"nothing changed: these processes do not respond, so their release is unknown: {', '.join(silent)}."
+            " Start or replace them (`onehall doctor` says how), and try again"
+        )
