@@ -156,6 +156,12 @@ properties:
         is_form: {type: boolean}
         # it is the applicant's own ID card, which is not asked of an account of level 3
         is_own_id: {type: boolean}
+        # it is asked for only with these answers, or once for each row of a group. Then `required` is false, so that
+        # clients which do not know these keys never demand it, and `required_then` says whether it is required
+        only_if: {$ref: "#/$defs/one_of"}
+        only_within: {$ref: "#/$defs/within"}
+        for_each: {type: string}
+        required_then: {type: boolean}
   steps:
     type: array
     minItems: 1
@@ -221,6 +227,7 @@ properties:
         required: [properties]
         properties:
           required: {type: array, maxItems: 30, uniqueItems: true, items: {type: string}}
+          x-order: {$ref: "#/$defs/names"}
           properties:
             type: object
             minProperties: 1
@@ -467,11 +474,66 @@ $defs:
       zh-Hans: {type: string, minLength: 1, maxLength: 5000}
       zh-Hant: {type: string, minLength: 1, maxLength: 5000}
       en: {type: string, minLength: 1, maxLength: 5000}
+  names: {type: array, uniqueItems: true, items: {type: string}}
+  decimal: {type: string, pattern: "^-?[0-9]{1,20}([.][0-9]{1,10})?$"}
+  # questions, each with the values of which it must have one
+  one_of: {type: object, minProperties: 1, additionalProperties: {type: array, minItems: 1}}
+  # questions for numbers or days, each with its inclusive bounds
+  within:
+    type: object
+    minProperties: 1
+    additionalProperties:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      properties: {from: {type: string}, to: {type: string}}
+  row:
+    required: [type, additionalProperties, properties, x-order]
+    properties:
+      type: {const: object}
+      additionalProperties: {const: false}
+      x-order: {$ref: "#/$defs/names"}
+      properties:
+        type: object
+        required: [id]
+        minProperties: 2
+        maxProperties: 31
+        propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
+        properties: {id: {type: object}}
+        additionalProperties: {$ref: "#/$defs/field"}
   field:
     type: object
     required: [x-title, type]
     properties:
-      type: {enum: [string, integer, boolean]}
+      # an array has rows, or several choices
+      type: {enum: [string, integer, boolean, array]}
+      items: {type: object, if: {required: [enum]}, else: {$ref: "#/$defs/row"}}
+      maxItems: {type: integer, minimum: 1, maximum: 200}
+      # only for the kinds that JSON Schema has no keyword for (contracts/questions)
+      x-kind: {enum: [amount, decimal, day-time, rows]}
+      x-row-title: {$ref: "#/$defs/languages"}
+      # of an amount or a decimal: its decimal places (2 by default), its limits and its unit
+      x-decimals: {type: integer, minimum: 0, maximum: 6}
+      x-minimum: {$ref: "#/$defs/decimal"}
+      x-maximum: {$ref: "#/$defs/decimal"}
+      x-unit: {$ref: "#/$defs/languages"}
+      # an operand is a question, `group.column` for the total of a column, or a constant. A share is in per cent
+      x-computed:
+        type: object
+        additionalProperties: false
+        minProperties: 1
+        maxProperties: 1
+        properties:
+          sum: {type: array, minItems: 1, maxItems: 30, items: {type: string}}
+          product: {type: array, minItems: 2, maxItems: 10, items: {type: string}}
+          share: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
+      # of the beginning of a period: the field with its end
+      x-until: {type: string}
+      # the shared list of which the answer is an entry
+      x-list: {$ref: "#/$defs/code"}
+      # a conditional question needs an answer whenever it is asked
+      x-required: {type: boolean}
+      x-show-within: {$ref: "#/$defs/within"}
       x-title: {$ref: "#/$defs/languages"}
       x-hint: {$ref: "#/$defs/languages"}
       x-labels: {type: object, additionalProperties: {$ref: "#/$defs/languages"}}
@@ -480,7 +542,7 @@ $defs:
       x-unlike: {type: array, minItems: 1, maxItems: 5, uniqueItems: true, items: {type: string}}
       # of the number of an identity document: the field that says of which kind it is
       x-document: {type: string}
-      x-show-if: {type: object, minProperties: 1, additionalProperties: {type: array, minItems: 1}}
+      x-show-if: {$ref: "#/$defs/one_of"}
       # whether everybody sees it who verifies a result that states it
       x-public: {type: boolean}
       # the document that proves the answer: officers see both side by side
@@ -524,4 +586,5 @@ $defs:
       x-document: false
       x-known: false
       x-show-if: false
+      x-show-within: false
       x-shown-by: false

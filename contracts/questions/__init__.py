@@ -1,0 +1,25 @@
+"""The typed model of forms, which `cases` and the gateway share. It is a read-only view of an item's description."""
+
+from contracts.questions.conditions import Condition
+from contracts.questions.flattening import flatten, unflatten
+from contracts.questions.form import Answer, Document, Form, Row, WantedDocument, cell_key, with_row_ids
+from contracts.questions.question import DEFAULT_ROWS, MAX_ROWS, ROW_ID, Kind, Question, kind_of
+
+__all__ = [
+    "DEFAULT_ROWS",
+    "MAX_ROWS",
+    "ROW_ID",
+    "Answer",
+    "Condition",
+    "Document",
+    "Form",
+    "Kind",
+    "Question",
+    "Row",
+    "WantedDocument",
+    "cell_key",
+    "flatten",
+    "kind_of",
+    "unflatten",
+    "with_row_ids",
+]

@@ -1,0 +1,48 @@
+"""Decimal answers: their canonical spelling, and sums, products and shares of them. No value is ever a float."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Mapping, Sequence
+from decimal import ROUND_HALF_UP, Context, Decimal, localcontext
+from typing import Any, Final
+
+_NUMBER: Final = re.compile(r"-?[0-9]{1,30}(?:\.[0-9]{1,30})?")
+EXACT: Final = Context(prec=2_000, rounding=ROUND_HALF_UP)
+"""Has enough digits for the product of as many operands as an item may name, so only the result is rounded."""
+_FEN: Final = 2
+
+
+def number_of(value: object) -> Decimal | None:
+    """Return an integer or a decimal string as a number, and None for anything else."""
+    return Decimal(value) if isinstance(value, int | str) and _NUMBER.fullmatch(str(value)) else None
+
+
+def places_of(field: Mapping[str, Any]) -> int:
+    return int(field.get("x-decimals", _FEN))
+
+
+def rounded(number: Decimal, field: Mapping[str, Any]) -> Decimal:
+    """Round half up (四舍五入) to the decimal places of a field."""
+    return number.quantize(Decimal(1).scaleb(-places_of(field)), context=EXACT)
+
+
+def canonical(number: Decimal, field: Mapping[str, Any]) -> str:
+    """Spell a number without trailing zeros, except that an amount with two places always has both. Nothing is
+    rounded, so that validation refuses a number with too many places."""
+    number = number or Decimal(0)
+    if field.get("x-kind") == "amount" and places_of(field) == _FEN and rounded(number, field) == number:
+        return f"{number:.2f}"
+    return f"{number.normalize(EXACT):f}"
+
+
+def compute(operation: str, operands: Sequence[Decimal | None]) -> Decimal | None:
+    """Return a sum, a product or a share in per cent. A sum needs one of its operands, the others need all."""
+    known = [each for each in operands if each is not None]
+    if not known or (operation != "sum" and len(known) < len(operands)):
+        return None
+    with localcontext(EXACT):
+        if operation == "share":
+            return known[0] * 100 / known[1] if known[1] else None
+        return Decimal(sum(known) if operation == "sum" else math.prod(known))
