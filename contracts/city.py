@@ -184,18 +184,27 @@ class Site(TypedDict, total=False):
     privacy_notice: Text
 
 
+class ListEntry(TypedDict):
+    """The answer in a form is the `name` in simplified Chinese. `code` is what other systems call the entry."""
+
+    name: Text
+    code: NotRequired[str]
+
+
 class City(TypedDict):
     """What readers get: the directory that is in force, and the site settings. `tag` changes whenever they do.
 
     `source` is `file` while `ONEHALL_PLACES_FILE` is set. Departments and halls are only checked if the directory
     `is_declared`: in a file, or by somebody who has saved it. `undeclared_halls` have no entry, but were in use before
-    that, and are still accepted. The directory has every department that items use, declared or not.
+    that, and are still accepted. The directory has every department that items use, declared or not. `lists` has
+    the city's own shared lists by their codes.
     """
 
     tag: str
     source: Literal["database", "file"]
     is_declared: bool
     undeclared_halls: NotRequired[list[str]]
+    lists: NotRequired[dict[str, list[ListEntry]]]
     directory: Directory
     site: Site
 

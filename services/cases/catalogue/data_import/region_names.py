@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from functools import cache
 
-from stdnum import numdb
-
+from chassis.domain.shipped_lists import national_regions
 from chassis.util.spreadsheets.cells import word
 from contracts.city import Region
 from contracts.regions import is_within
@@ -23,7 +21,7 @@ class RegionNames:
         if (name, parents) not in self._found:
             path = re.sub("(?<=[省市区县州])[省市区县州]?本级$|[-/>,]", "", word(name))
             self._found[name, parents] = _matches(self._own, path, word(parents)) or _matches(
-                _national(), path, word(parents)
+                national_regions(), path, word(parents)
             )
         return self._found[name, parents]
 
@@ -32,20 +30,8 @@ def _matches(names: Mapping[str, str], path: str, parents: str) -> list[str]:
     found = []
     for code, name in names.items():
         if path.endswith(name) or (len(path) > 1 and path == name[:-1]):
-            above = [each for area, each in (_national() | dict(names)).items() if is_within(code, area)]
+            above = [each for area, each in (national_regions() | dict(names)).items() if is_within(code, area)]
             rest = re.sub("|".join(map(re.escape, above)), "", path) if path.endswith(name) else ""
             if not rest and (not parents or any(each[:2] in parents for each in above) or code.endswith("0000")):
                 found.append(code)
     return found
-
-
-@cache
-def _national() -> dict[str, str]:
-    """Return today's names by their codes. The table also has former ones, with their years: `[1983-1988]九台县`."""
-    return {
-        province + county: found[1]
-        for _, province, _, _, counties in numdb.get("cn/loc").prefixes
-        for _, county, _, names, _ in counties
-        for name in names["county"].split(",")
-        if (found := re.fullmatch(r"(?:\[\d*-\])?(\w{2,})", name))
-    }
