@@ -61,6 +61,10 @@ _AMOUNT = re.compile(r"-?(?:[0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.[0-9]+)?")
 _DAY = re.compile(
     r"([0-9]{4})(?:([-/.])([0-9]{1,2})\2([0-9]{1,2})|年([0-9]{1,2})月([0-9]{1,2})[日号號]?|([0-9]{2})([0-9]{2}))"
 )
+_DAY_TIME = re.compile(
+    r"(.*[日号號]|.*(?=[T\s]))[T\s]?([01]?[0-9]|2[0-3])(?:[:时時点點]([0-5][0-9])(?:分|:00)?|[时時点點])"
+)
+_BANK_CARD = re.compile("[0-9]{13,19}")
 _MIDNIGHT = ("0:00", "00:00", "0:00:00", "00:00:00")
 """The times that spreadsheets append to a date. They are removed, because nobody has typed them."""
 _FIRST_YEAR = 1800
@@ -200,6 +204,20 @@ def day(typed: str) -> str | None:
         return date(year, month, number).isoformat() if year >= _FIRST_YEAR else None
     except ValueError:
         return None
+
+
+def day_time(typed: str) -> str | None:
+    """Return a day with a local time, such as `2027-01-05T08:30`, or None if it is none."""
+    found = _DAY_TIME.fullmatch(unicodedata.normalize("NFKC", typed).strip()) if len(typed) <= LONGEST else None
+    return f"{on}T{found[2]:0>2}:{found[3] or '00'}" if found and (on := day(found[1])) else None
+
+
+def bank_card(typed: str) -> str | None:
+    """Return the digits of a card's number, or None if its check digit is wrong (Luhn, ISO/IEC 7812-1)."""
+    if not _BANK_CARD.fullmatch(number := digits(typed)):
+        return None
+    total = sum(sum(divmod(int(digit) * (1 + place % 2), 10)) for place, digit in enumerate(reversed(number)))
+    return None if total % 10 else number
 
 
 def mail_address(typed: str) -> str | None:

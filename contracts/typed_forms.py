@@ -15,10 +15,10 @@ from contracts import typed
 from contracts.credit_codes import credit_code
 from contracts.id_numbers import id_number
 from contracts.identity_documents import recognized
+from contracts.questions import decimals
+from contracts.questions.question import DECIMALS, kind_of
+from contracts.questions.question import ONE_LINE as ONE_LINE
 from contracts.telephones import telephone
-
-ONE_LINE: Final = 120
-"""If a text field allows more characters than this, it is for several lines."""
 
 
 def _identity_document(text: str) -> str | None:
@@ -33,6 +33,7 @@ def _telephone(text: str) -> str | None:
 
 _SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
 _FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
+    "bank-card": typed.bank_card,
     "date": typed.day,
     "email": typed.mail_address,
     "citizen-id": id_number,
@@ -40,7 +41,6 @@ _FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
     "identity-document": _identity_document,
     "telephone": _telephone,
 }
-_ASKS_FOR_PHONE: Final = re.compile("电话|手机|座机")
 _LETTERS: Final = re.compile("[A-Za-z]")
 _BETWEEN_GROUPS: Final = re.compile("[()\u2010-\u2015\u2212\u2500\u30fc\ufe58-]")
 _LABEL: Final = re.compile(r"^(?:no|nr|编号|編號|号码|號碼|票号|票號)(?:[.:]\s*|\s+)(?=[0-9])", re.IGNORECASE)
@@ -66,6 +66,8 @@ def as_meant(schema: Any, answer: Any) -> Any:
     match answer:
         case str():
             return _text_as_meant(schema, answer)
+        case int() if schema.get("x-kind") in DECIMALS and not isinstance(answer, bool):
+            return _text_as_meant(schema, str(answer))
         case dict():
             fields, others = schema.get("properties", {}), schema.get("additionalProperties")
             return {name: as_meant(fields.get(name, others), part) for name, part in answer.items()}
@@ -95,12 +97,7 @@ def matches(pattern: str, text: str) -> bool:
 
 
 def asks_for_phone(schema: Mapping[str, Any]) -> bool:
-    """Whether the answer to a field is a telephone number. In items that are older than `format: telephone`, the
-    field's `x-known` or its title shows this."""
-    title = schema.get("x-title") or {}
-    is_text = schema.get("type") == "string" and "enum" not in schema
-    is_marked = schema.get("format") == "telephone" or schema.get("x-known") == "phone"
-    return is_marked or (is_text and _ASKS_FOR_PHONE.search(title.get("zh-Hans", "")) is not None)
+    return kind_of(schema) == "phone"
 
 
 def is_one_line(schema: Mapping[str, Any]) -> bool:
@@ -111,6 +108,10 @@ def _text_as_meant(schema: Mapping[str, Any], answer: str) -> Any:
     plain = typed.text(answer.replace("\t", " ") if is_one_line(schema) else answer)
     if schema.get("type") in ("integer", "number"):
         return _number(plain, is_whole=schema["type"] == "integer")
+    if schema.get("x-kind") in DECIMALS:
+        return plain if (number := decimals.parse(plain, schema)) is None else decimals.canonical(number, schema)
+    if schema.get("x-kind") == "day-time":
+        return typed.day_time(plain) or plain
     if _SPELLING_KEYWORDS.isdisjoint(schema) or accepts(schema, plain) or len(plain) > typed.LONGEST:
         return plain
     return next((each for each in _spellings(schema, plain) if accepts(schema, each)), plain)

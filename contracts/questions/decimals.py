@@ -4,19 +4,45 @@ from __future__ import annotations
 
 import math
 import re
+import unicodedata
 from collections.abc import Mapping, Sequence
 from decimal import ROUND_HALF_UP, Context, Decimal, localcontext
 from typing import Any, Final
+
+from contracts import typed
 
 _NUMBER: Final = re.compile(r"-?[0-9]{1,30}(?:\.[0-9]{1,30})?")
 EXACT: Final = Context(prec=2_000, rounding=ROUND_HALF_UP)
 """Has enough digits for the product of as many operands as an item may name, so only the result is rounded."""
 _FEN: Final = 2
+_POWERS: Final = {"万": 4, "萬": 4, "亿": 8, "億": 8}
+_MULTIPLES: Final = "".join(_POWERS)
 
 
 def number_of(value: object) -> Decimal | None:
     """Return an integer or a decimal string as a number, and None for anything else."""
     return Decimal(value) if isinstance(value, int | str) and _NUMBER.fullmatch(str(value)) else None
+
+
+def parse(text: str, field: Mapping[str, Any]) -> Decimal | None:
+    """Return what somebody has typed as a number in the unit of the field, or None if it is none.
+
+    A typed unit wins: in a field for 万元, `5`, `5万`, `50000元` and `¥50,000` are all 5.
+    """
+    units = field.get("x-unit") or ({"zh-Hans": "元"} if field.get("x-kind") == "amount" else {})
+    own = units.get("zh-Hans", "")
+    rest = whole = unicodedata.normalize("NFKC", text).replace("。", ".").strip()
+    scale = _POWERS.get(own[:1], 0)
+    # an English unit may hide its multiple in words, so only Chinese ones are read then
+    for unit in (each for each in units.values() if not scale or each[:1] in _POWERS):
+        rest = rest.removesuffix(unicodedata.normalize("NFKC", unit).lstrip(_MULTIPLES)).rstrip()
+    power = _POWERS.get(rest[-1:], 0)
+    rest = rest[:-1] if power else rest
+    has_currency = re.search(r"[^-\u2212\d\s.,]", rest) is not None
+    number = number_of(typed.amount(rest))
+    if number is None or (has_currency and not own.lstrip(_MULTIPLES).startswith("元")):
+        return None
+    return number.scaleb(power - scale, EXACT) if has_currency or rest != whole else number
 
 
 def places_of(field: Mapping[str, Any]) -> int:

@@ -78,10 +78,15 @@ def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase
     The application may be invalid by now because its item has changed. Raise `InvalidInput` if it could never have been
     valid.
     """
-    normalized = validation.as_filed(application.form, tx.item(filed.item, filed.item_version).validator)
+    validator = tx.item(filed.item, filed.item_version).validator
+    normalized = validation.as_filed(application.form, validator)
     named, declared = attachment_rules.require_named(application.documents), require_codes(application.declarations)
     return digest == digest_of(
-        application.item, validation.require_storable(normalized, "/form"), named, application.consents, declared
+        application.item,
+        validation.require_storable(normalized, "/form", validator.max_bytes),
+        named,
+        application.consents,
+        declared,
     )
 
 

@@ -6,22 +6,29 @@ import json
 import math
 import re
 from collections.abc import Iterator, Mapping
+from decimal import Decimal
+from functools import cached_property
 from typing import Any, TypeGuard
 
 from jsonschema import Draft202012Validator, FormatChecker
 from jsonschema.exceptions import ValidationError
 from jsonschema.validators import extend
 
+from chassis.domain import shared_lists
 from chassis.util import clock
 from contracts import typed, typed_forms
 from contracts.credit_codes import credit_code
 from contracts.errors import Fault, InvalidInput
 from contracts.id_numbers import is_id_number
 from contracts.identity_documents import ID_NUMBER, KINDS, recognized, spelled
+from contracts.questions import MAX_ROWS, ROW_ID, Answer, Condition, Form, decimals, with_row_ids
+from contracts.questions.question import DECIMALS
 from contracts.telephones import telephone
 from services.cases.case_number import filing_day
 
 MAX_BYTES = 65_536
+ROW_BYTES = 2_048
+"""What each row that a form allows adds to its size limit. At most `MAX_ROWS` count, so that it fits a request."""
 MAX_DEPTH = 8
 MAX_ERRORS = 100
 MAX_NOTE = 2_000
@@ -75,6 +82,11 @@ def is_telephone(value: object) -> bool:
     return not isinstance(value, str) or str(telephone(value)) == value
 
 
+@FORMATS.checks("bank-card")
+def is_bank_card(value: object) -> bool:
+    return not isinstance(value, str) or typed.bank_card(value) == value
+
+
 def _matches(_: object, pattern: str, value: object, __: object) -> Iterator[ValidationError]:
     if isinstance(value, str) and not typed_forms.matches(pattern, value):
         yield ValidationError(f"does not match {pattern}")
@@ -92,24 +104,82 @@ _check_properties = Draft202012Validator.VALIDATORS["properties"]
 def _properties(
     validator: Any, properties: dict[str, Any], value: object, schema: dict[str, Any]
 ) -> Iterator[ValidationError]:
-    """Add our own rules to `properties` of JSON Schema.
-
-    A field with a condition must be absent if the condition is not met. A date may not be later than `x-not-after`. The
-    number of a document must match the kind of document.
-    """
+    """Add the check for forbidden characters to `properties` of JSON Schema."""
     yield from _check_properties(validator, properties, value, schema)
     if isinstance(value, dict):
         for name, field in properties.items():
-            if not isinstance(field, dict) or name not in value:
-                continue
-            if _has_forbidden_characters(field, value[name]):
+            if isinstance(field, dict) and _has_forbidden_characters(field, value.get(name)):
                 yield ValidationError("is no text", path=[name], validator="characters", validator_value=True)
-            if not is_asked(field, value):
-                yield ValidationError("is not asked for", path=[name], validator=NOT_ASKED, validator_value=False)
-            elif (last := _last_day(field, value)) and is_day(value[name]) and value[name] > last:
-                yield ValidationError("is too late", path=[name], validator=NOT_AFTER, validator_value=last)
-            elif (kind := _kind_of_document(field, value)) and spelled(kind, str(value[name])) != value[name]:
-                yield ValidationError("is of no such document", path=[name], validator="format", validator_value=kind)
+
+
+def _broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[list[str | int], str, Any]]:
+    """Yield the path, name and value of each rule that an answer breaks, and that JSON Schema cannot express.
+    `siblings` are the answers of its row, or of the form."""
+    question, field = answer.question, answer.question.schema
+    name, given = question.name, siblings.get(question.name)
+    if _is_missing(answer):
+        yield [name], "required", True
+    elif name not in siblings:
+        return
+    elif not answer.is_asked:
+        yield [name], NOT_ASKED, False
+    elif question.computed and given != answer.value:
+        yield [name], "x-computed", answer.value
+    elif question.columns and isinstance(given, list):
+        yield from (([name, index, "id"], rule, value) for index, rule, value in _wrong_row_ids(given))
+    elif broken := _broken_by_value(field, given, siblings):
+        yield [name], *broken
+    elif (
+        (end := field.get("x-until")) and _is_moment(given) and _is_moment(siblings.get(end)) and siblings[end] < given
+    ):
+        yield [end], "x-not-before", given
+
+
+def _is_missing(answer: Answer) -> bool:
+    """Whether a required answer is missing in a way that `required` and `minItems` do not see."""
+    field = answer.question.schema
+    if answer.value == [] and field.get("type") == "array":
+        return answer.is_asked and answer.is_required and not field.get("minItems")
+    return answer.value is None and answer.is_asked and field.get("x-required", False)
+
+
+def _wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:
+    seen = set()
+    for index, row in enumerate(rows):
+        if isinstance(row, dict) and "id" in row:
+            if not (isinstance(row["id"], str) and ROW_ID.fullmatch(row["id"])):
+                yield index, "pattern", f"^{ROW_ID.pattern}$"
+            elif row["id"] in seen:
+                yield index, "uniqueId", True
+            seen.add(str(row["id"]))
+
+
+def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str, Any]) -> tuple[str, Any] | None:
+    if (last := _last_day(field, siblings)) and _is_moment(given) and given[: len(last)] > last:
+        return NOT_AFTER, last
+    if (kind := _kind_of_document(field, siblings)) and spelled(kind, str(given)) != given:
+        return "format", kind
+    if not isinstance(given, str):
+        return None
+    if "x-list" in field and given not in shared_lists.get(field["x-list"]):
+        return "x-list", field["x-list"]
+    if field.get("x-kind") == "day-time" and typed.day_time(given) != given:
+        return "format", "day-time"
+    return _broken_by_decimal(field, given) if field.get("x-kind") in DECIMALS else None
+
+
+def _broken_by_decimal(field: Mapping[str, Any], given: str) -> tuple[str, Any] | None:
+    if (number := decimals.number_of(given)) is None:
+        return "format", "decimal"
+    if decimals.rounded(number, field) != number:
+        return "x-decimals", decimals.places_of(field)
+    if number < Decimal(field.get("x-minimum", number)):
+        return "minimum", field["x-minimum"]
+    return ("maximum", field["x-maximum"]) if number > Decimal(field.get("x-maximum", number)) else None
+
+
+def _is_moment(value: object) -> TypeGuard[str]:
+    return isinstance(value, str) and value in (typed.day(value), typed.day_time(value))
 
 
 def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:
@@ -148,49 +218,92 @@ def is_day(value: object) -> TypeGuard[str]:
 
 
 def is_asked(field: Mapping[str, Any], form: Mapping[str, Any]) -> bool:
-    """Return whether the form shows the field with these answers: each field in its condition has one of the listed
-    values."""
-    conditions: Mapping[str, list[Any]] = field.get("x-show-if", {})
-    return all(any(_is_same(form.get(other), value) for value in values) for other, values in conditions.items())
+    return Condition.of_field(field).is_met(form)
 
 
-def only_asked(form: Mapping[str, Any], validator: Draft202012Validator) -> dict[str, Any]:
-    """Return the form without answers to questions that it no longer asks, because other answers have changed."""
-    schema: Any = validator.schema
-    return asked_answers(form, schema["properties"])
+def only_asked(form: Mapping[str, Any], validator: FormValidator) -> dict[str, Any]:
+    """Return the form with fresh computed values, and without answers to questions that it no longer asks."""
+    return validator.form.asked(form)
 
 
 def asked_answers(form: Mapping[str, Any], fields: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the form without answers that these fields do not ask for. If a question is not asked, those that depend
-    on its answer are not asked either."""
-    remaining = dict(form)
-    while unasked := [name for name in remaining if name in fields and not is_asked(fields[name], remaining)]:
-        remaining = {name: value for name, value in remaining.items() if name not in unasked}
-    return remaining
+    return Form.of({"form": {"properties": fields}}).asked(form)
 
 
-def _is_same(answer: object, value: object) -> bool:
-    """Return whether the answer and the value have the same type and content, because in JSON `true` is not 1."""
-    return type(answer) is type(value) and answer == value
-
-
-_FormValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped-call]
+SchemaValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped-call]
     Draft202012Validator, {"minLength": _min_length, "pattern": _matches, "properties": _properties}
 )
 
 
-def compile_schema(schema: dict[str, Any]) -> Draft202012Validator:
+class FormValidator:
+    """Validates answers by their JSON Schema, and then by the rules of the typed model. `context` has the answers of
+    another form that computed values may read, as `granted` reads the application."""
+
+    def __init__(self, schema: dict[str, Any], context: Mapping[str, Any] | None = None) -> None:
+        self.schema = schema
+        self._context = context or {}
+        self._by_schema = SchemaValidator(schema, format_checker=FORMATS)
+
+    @cached_property
+    def form(self) -> Form:
+        return Form.of({"form": self.schema})
+
+    @cached_property
+    def max_bytes(self) -> int:
+        return MAX_BYTES + ROW_BYTES * min(sum(each.max_rows for each in self.form.groups), MAX_ROWS)
+
+    @cached_property
+    def max_items(self) -> dict[str, int]:
+        """The longest array that each question takes."""
+        return {
+            name: each.max_rows if each.columns else len(each.choices)
+            for name, each in self.form.questions.items()
+            if each.columns or (each.kind == "choices" and each.choices)
+        }
+
+    @cached_property
+    def computes(self) -> bool:
+        return any(each.computed for top in self.form.questions.values() for each in (top, *top.columns.values()))
+
+    def too_long(self, answers: object) -> list[ValidationError]:
+        """Return an error for each array above its limit. This is checked first, because it bounds all other work."""
+        return [
+            ValidationError("is too long", path=[name], validator="maxItems", validator_value=most)
+            for name, most in self.max_items.items()
+            if isinstance(answers, dict) and isinstance(answers.get(name), list) and len(answers[name]) > most
+        ]
+
+    def walk(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
+        """Yield each answer with the object that has it: its row, or the form."""
+        for each in self.form.walk({**self._context, **answers}):
+            yield each, answers[each.row.group.name][each.row.index] if each.row else answers
+
+    def iter_errors(self, answers: Any) -> Iterator[ValidationError]:
+        if errors := self.too_long(answers):
+            yield from errors
+            return
+        yield from self._by_schema.iter_errors(answers)
+        for answer, siblings in self.walk(answers) if isinstance(answers, dict) else ():
+            for path, rule, value in _broken_rules(answer, siblings):
+                row = (answer.row.group.name, answer.row.index) if answer.row else ()
+                yield ValidationError(rule, path=[*row, *path], validator=rule, validator_value=value)
+
+    def is_valid(self, answers: Any) -> bool:
+        return next(self.iter_errors(answers), None) is None
+
+
+def compile_schema(schema: dict[str, Any]) -> FormValidator:
     """Return a validator for this JSON Schema. Raise `jsonschema.SchemaError` if the schema is invalid."""
     Draft202012Validator.check_schema(schema)
     return validator(schema)
 
 
-def validator(schema: dict[str, Any]) -> Draft202012Validator:
+def validator(schema: dict[str, Any]) -> FormValidator:
     """Return a validator for a schema that was checked before."""
-    return _FormValidator(schema, format_checker=FORMATS)
+    return FormValidator(schema)
 
 
-def normalize(form: object, validator: Draft202012Validator) -> Any:
+def normalize(form: object, validator: FormValidator) -> Any:
     """Return the form in its canonical spelling.
 
     Checks, storage, comparisons and prints use this spelling for all channels.
@@ -198,22 +311,40 @@ def normalize(form: object, validator: Draft202012Validator) -> Any:
     return typed_forms.as_meant(validator.schema, form)
 
 
-def as_filed(form: object, validator: Draft202012Validator) -> Any:
-    """Return a whole form in its canonical spelling. Many API clients write null for a question without an answer, so
-    that is left out."""
-    given = {name: answer for name, answer in form.items() if answer is not None} if isinstance(form, dict) else form
-    return normalize(given, validator)
+def as_filed(form: object, validator: FormValidator) -> Any:
+    """Return a whole form in its canonical spelling, with row ids and computed values. Many API clients write null or
+    an empty array for a question without an answer, so that is left out."""
+    if not isinstance(form, dict) or validator.too_long(form):
+        return form
+    given = _without_nulls(form)
+    for name in validator.max_items:
+        if given.get(name) == []:
+            del given[name]
+        elif isinstance(given.get(name), list):
+            given[name] = with_row_ids([_without_nulls(each) for each in given[name]])
+    filed = normalize(given, validator)
+    for answer, siblings in validator.walk(filed) if validator.computes else ():
+        if answer.question.computed and answer.is_asked and answer.value is not None:
+            # what a client has sent stays, so that a wrong value is refused
+            siblings.setdefault(answer.question.name, answer.value)
+    return filed
 
 
-def require_valid(form: object, validator: Draft202012Validator) -> str:
+def _without_nulls(given: Any) -> Any:
+    return {name: each for name, each in given.items() if each is not None} if isinstance(given, dict) else given
+
+
+def require_valid(form: object, validator: FormValidator) -> str:
     """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`."""
-    canonical = require_storable(form, "/form")
+    if validator.too_long(form):
+        raise InvalidInput(errors_in(form, validator))
+    canonical = require_storable(form, "/form", validator.max_bytes)
     if errors := errors_in(form, validator):
         raise InvalidInput(errors)
     return canonical
 
 
-def errors_in(form: object, validator: Draft202012Validator, at: str = "/form") -> list[Fault]:
+def errors_in(form: object, validator: FormValidator, at: str = "/form") -> list[Fault]:
     """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
     # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
     # pointer
@@ -225,14 +356,14 @@ def errors_in(form: object, validator: Draft202012Validator, at: str = "/form") 
     return list(found.values())[:MAX_ERRORS]
 
 
-def require_storable(form: object, pointer: str) -> str:
+def require_storable(form: object, pointer: str, max_bytes: int = MAX_BYTES) -> str:
     """Return the value as canonical JSON. Raise `InvalidInput` if it is too large or cannot be stored."""
     errors = list(_unstorable(form, pointer))
     if errors:
         raise InvalidInput(errors[:MAX_ERRORS])
     canonical = json.dumps(form, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
-    if len(canonical.encode()) > MAX_BYTES:
-        raise InvalidInput([field_error(pointer, "maxBytes", MAX_BYTES)])
+    if len(canonical.encode()) > max_bytes:
+        raise InvalidInput([field_error(pointer, "maxBytes", max_bytes)])
     return canonical
 
 
@@ -285,7 +416,7 @@ def _convert_error(error: ValidationError, at: str) -> Iterator[Fault]:
     pointer = at + "".join(f"/{escaped(str(part))}" for part in error.absolute_path)
     instance: Any = error.instance
     expected: Any = error.validator_value
-    if error.validator == "required":
+    if error.validator == "required" and expected is not True:
         yield from (_error_at(pointer, name, "required", True) for name in expected if name not in instance)
     elif error.validator == "additionalProperties":
         schema: Any = error.schema

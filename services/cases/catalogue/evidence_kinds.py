@@ -8,8 +8,6 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any, Final
 
-from jsonschema import Draft202012Validator
-
 from chassis.util import yaml_files
 from contracts.id_numbers import id_number
 from services.cases import validation
@@ -56,11 +54,11 @@ class Kind:
         return _object(self.fields, self.required)
 
     @cached_property
-    def fields_validator(self) -> Draft202012Validator:
+    def fields_validator(self) -> validation.FormValidator:
         return validation.validator(self.schema)
 
     @cached_property
-    def keys_validator(self) -> Draft202012Validator:
+    def keys_validator(self) -> validation.FormValidator:
         return validation.validator(
             _object(self.keys, tuple(self.keys) if self.needed_keys is None else self.needed_keys)
         )

@@ -12,12 +12,11 @@ from itertools import takewhile
 from types import MappingProxyType
 from typing import Any
 
-from jsonschema import Draft202012Validator
-
 from chassis.domain import department_codes
 from chassis.domain.service_referrals import ServiceReferral
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
+from contracts.questions import Form
 from services.cases import validation
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.everyday_services import need_of, rarity_of
@@ -175,12 +174,16 @@ class ServiceItem:
         return rules_of(self.description)
 
     @cached_property
-    def validator(self) -> Draft202012Validator:
+    def form(self) -> Form:
+        return Form.of(self.description)
+
+    @cached_property
+    def validator(self) -> validation.FormValidator:
         """The validator of the form. The form itself was checked as a JSON Schema before the item was published."""
         return validation.validator(self.description["form"])
 
     @cached_property
-    def granted_validator(self) -> Draft202012Validator:
+    def granted_validator(self) -> validation.FormValidator:
         """The validator of what an office grants with an approval."""
         return validation.validator(schema_of_granted(self.description))
 
@@ -211,7 +214,7 @@ class ServiceItem:
         return frozenset(_required_in(self.description["form"]))
 
     @cached_property
-    def system_validator(self) -> Draft202012Validator:
+    def system_validator(self) -> validation.FormValidator:
         """The validator of what a department's own system sends with an approval."""
         return validation.validator(schema_of_system(self.description))
 

@@ -54,7 +54,9 @@ def _without_words(content: Any) -> Any:
     if isinstance(content, dict):
         if _is_text(content):
             return None
-        return {name: _without_words(inner) for name, inner in content.items()}
+        # 5 in a draft must not turn from 元 into 万元
+        unit = {"x-unit": content["x-unit"].get("zh-Hans")} if "x-unit" in content else {}
+        return {name: _without_words(inner) for name, inner in content.items()} | unit
     return [_without_words(inner) for inner in content] if isinstance(content, list) else content
 
 

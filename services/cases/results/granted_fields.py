@@ -35,6 +35,8 @@ def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Det
     granted: dict[str, Any] = {}
     if is_whole or is_by_system:
         validator = item.system_validator if is_by_system else item.granted_validator
+        if validator.computes:
+            validator = validation.FormValidator(validator.schema, cases.load_form(tx.session, case.number))
         granted = validation.as_filed(dict(details.granted or {}), validator)
         errors = [*validation.errors_in(granted, validator, POINTER), *errors]
     if not errors:

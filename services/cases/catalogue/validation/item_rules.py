@@ -85,10 +85,9 @@ def item_schema() -> dict[str, Any]:
 
 @cache
 def structure_validator() -> Draft202012Validator:
-    strict = validation.compile_schema(item_schema())
     # a blank text is valid here, because `_untranslated` reports it as not translated
-    lenient = extend(type(strict), {"minLength": Draft202012Validator.VALIDATORS["minLength"]})  # type: ignore[no-untyped-call]
-    return cast(Draft202012Validator, lenient(strict.schema, format_checker=validation.FORMATS))
+    lenient = extend(validation.SchemaValidator, {"minLength": Draft202012Validator.VALIDATORS["minLength"]})  # type: ignore[no-untyped-call]
+    return cast(Draft202012Validator, lenient(item_schema(), format_checker=validation.FORMATS))
 
 
 def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
@@ -280,10 +279,11 @@ def _has_kind(field: dict[str, Any], form: dict[str, Any]) -> bool:
 def _errors_of_field(
     json_path: str, name: str, field: dict[str, Any], form: dict[str, Any]
 ) -> Iterator[tuple[str, LocalizedText]]:
-    if set(field.get("enum", ())) != set(field.get("x-labels", ())):
+    if set(field.get("items", field).get("enum", ())) != set(field.get("x-labels", ())):
         yield json_path, localize("labels")
     for other, values in field.get("x-show-if", {}).items():
-        choices = form["properties"].get(other, {}).get("enum", [True, False])
+        read = form["properties"].get(other, {})
+        choices = values if "x-list" in read else read.get("items", read).get("enum", [True, False])
         if other == name or other not in form["properties"] or not set(values) <= set(choices):
             yield f"{json_path}.x-show-if", localize("condition", field=other)
     for other in field.get(validation.NOT_AFTER, ()):
