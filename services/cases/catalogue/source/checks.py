@@ -25,7 +25,9 @@ from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.source import compiler, files
 from services.cases.catalogue.source.compiler import Description, Source, merge_patch
 from services.cases.catalogue.source.files import ItemFile
-from services.cases.catalogue.source.questions import KEYWORDS, applicant_questions, defaults, kind_of
+from services.cases.catalogue.source.question_checks import errors_of_questions
+from services.cases.catalogue.source.questions import KEYWORDS, defaults
+from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.validation import item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.schema_errors import Violation, explain, find_ineffective, json_path, nearest
@@ -33,14 +35,6 @@ from services.cases.catalogue.validation.schema_errors import Violation, explain
 _STAND_INS: Final = {"code": "unknown", "name": "?", "department": "unknown", "region": "100000"}
 _STAND_IN_LIMITS: Final = {"promised_days": 0, "statutory_days": 3660}
 """They replace what is missing while a source is checked, and are never published."""
-_KINDS_OF_KEYS: Final = {
-    "choices": ("choice",),
-    "min": ("text", "long-text", "code", "number"),
-    "max": ("text", "long-text", "code", "number"),
-    "length": ("text", "code"),
-    "letters": ("code",),
-    "not_after": ("date",),
-}
 _WORD: Final = re.compile("[A-Za-z0-9_-]+")
 
 
@@ -117,9 +111,10 @@ def _check_file(report: Report, file: ItemFile) -> None:
 
 def _check_source(report: Report, file: ItemFile, code: str, written: Source) -> None:
     source, violations = _recover(written, _source_schema())
-    if misplaced := list(_errors_of_questions(source)):
+    if misplaced := list(errors_of_questions(source)):
         for each in reversed(misplaced):
-            _remove(source, each)
+            with suppress(LookupError):
+                _remove(source, each)
         source = _recover(source, _source_schema())[0]
     file.items[code] = source
     report.errors += _as_errors(code, [*map(_with_document_advice, violations), *misplaced])
@@ -136,7 +131,9 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     # an error that names what was removed is only a consequence
     removed = {key for each in violations if not each.meant for key in each.keys[1:]}
     names = [*description["form"]["properties"], *(each["code"] for each in description.get("documents", ()))]
-    words = set(re.findall(r'"([a-z][\w-]+)"', json.dumps(source)))
+    questions = (each for section in source.get("asks", {}).values() for each in expand(section).values())
+    names += [column for each in questions for column in expand(each.get("rows", {}))]
+    words = set(re.findall(r'(?<=[".])[a-z][\w-]+(?=[".])', json.dumps(source)))
     for error in _errors_of_description(description):
         if removed.isdisjoint(_WORD.findall(error.reason)):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
@@ -206,20 +203,6 @@ def _errors_of_regions(source: Source) -> Iterator[Violation]:
         codes.append(code)
 
 
-def _errors_of_questions(source: Source) -> Iterator[Violation]:
-    if "form" in source:
-        yield from (Violation((key,), localize("with-form")) for key in ("asks", "applicant", "rules") if key in source)
-    taken, standard = set(), applicant_questions(source)
-    for title, questions in source.get("asks", {}).items():
-        for name, question in questions.items():
-            if name in taken or (name in standard and title != defaults()["texts"]["applicant"]["zh-Hans"]):
-                yield Violation(("asks", title, name), localize("asked-twice", name=name))
-            taken.add(name)
-            for key, kinds in _KINDS_OF_KEYS.items() if isinstance(question, dict) else ():
-                if key in question and kind_of(question) not in kinds:
-                    yield Violation(("asks", title, name, key), localize("other-kind", kinds=", ".join(kinds)))
-
-
 def _check_copies(report: Report, others: list[Description], before: dict[str, Description]) -> None:
     """Find what a copied file has kept of its original. Descriptions could always share a result, so they still can."""
     offered = [each for each in (*others, *report.descriptions) if WITHDRAWN not in each]
@@ -279,9 +262,10 @@ def _with_proposal(error: ItemError, written: set[str], known: Sequence[str]) ->
 def _in_words_of_source(error: ItemError, source: Source) -> ItemError:
     if "form" in source:
         return error
-    answer = re.search(r"/form/(\w+)", error.reason)
+    answer = re.search(r"/form/(\w+)(?:/\d+/(\w+))?", error.reason)
     if error.json_path == "$.example" and answer and answer[1] not in source.get("example", {}):
-        return item_error(error.item, f"$.form.properties.{answer[1]}", "no-example", name=answer[1])
+        path = ".items.properties.".join(filter(None, answer.groups()))
+        return item_error(error.item, f"$.form.properties.{path}", "no-example", name=answer[2] or answer[1])
     return replace(
         error, translations={tag: text.replace("x-known", "known") for tag, text in error.translations.items()}
     )

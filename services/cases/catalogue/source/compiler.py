@@ -15,7 +15,7 @@ from typing import Any, Final
 from chassis.domain import department_codes
 from services.cases.catalogue import material_names
 from services.cases.catalogue.model import LANGUAGES
-from services.cases.catalogue.source.questions import compile_form, defaults
+from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults
 from services.cases.catalogue.source.texts import in_all_languages, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
@@ -146,6 +146,9 @@ def _result(source: Source, code: str) -> dict[str, Any]:
         **({"name": written} if isinstance(written, str) else written),
     }
     result.pop("shared", None)
+    if "asks" in result:
+        granted = compile_questions(result.pop("asks"))[0]
+        result["granted"] = {key: granted[key] for key in ("required", "properties", "x-order")}
     is_plain = result["form"] == "decision" and not result["electronic"]
     return ({"delivery": ["download", "counter"]} if is_plain else {}) | result
 
@@ -167,9 +170,14 @@ def _document(code: str, written: str | dict[str, Any], service: str, papers: di
     own: dict[str, Any] = {"name": written} if isinstance(written, str) else dict(written)
     name = in_all_languages(own["name"])
     document = {"code": code, "required": not own.pop("optional", False), "source": "applicant", "electronic": True}
-    document |= own
+    document |= compile_condition(own.pop("if", {}), "only_if", "only_within") | own
+    if document.keys() & {"only_if", "only_within", "for_each"}:
+        document = {"required_then": document["required"]} | document | {"required": False}
     if document["source"] == "applicant":
         tests = {"is_form": material_names.is_form, "is_own_id": material_names.is_own_id}
+        if "for_each" in document:
+            # the 身份证 of a row is somebody else's
+            del tests["is_own_id"]
         document |= {key: True for key, test in tests.items() if key not in own and test(name["zh-Hans"])}
     if "proofs" in own:
         return document

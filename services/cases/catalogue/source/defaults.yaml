@@ -22,8 +22,8 @@ kinds:
   long-text: {type: string, minLength: 1, maxLength: 1000, example: 示例}
   yes-no: {type: boolean, example: true}
   number: {type: integer, minimum: 0, maximum: 999999999, example: 1}
-  decimal: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,4})?$", maxLength: 17, example: "12.5"}
-  amount: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,2})?$", maxLength: 15, example: "100.00"}
+  decimal: {type: string, x-kind: decimal, maxLength: 24, example: "12"}
+  amount: {type: string, x-kind: amount, maxLength: 24, example: "100"}
   date: {type: string, format: date, maxLength: 10, example: "2025-03-01"}
   phone: {type: string, format: telephone, maxLength: 28, example: "13800138000"}
   email: {type: string, format: email, maxLength: 200, example: li@example.org}
@@ -33,14 +33,19 @@ kinds:
   bank-account: {type: string, pattern: "^[0-9]{10,25}$", maxLength: 25, example: "6222020200112233445"}
   code: {type: string, minLength: 1, maxLength: 40, example: "2025031"}
   choice: {type: string}
-  # GB/T 3304
-  ethnicity:
-    type: string
-    choices: [
-      汉族, 蒙古族, 回族, 藏族, 维吾尔族, 苗族, 彝族, 壮族, 布依族, 朝鲜族, 满族, 侗族, 瑶族, 白族, 土家族, 哈尼族, 哈萨克族, 傣族, 黎族, 傈僳族,
-      佤族, 畲族, 高山族, 拉祜族, 水族, 东乡族, 纳西族, 景颇族, 柯尔克孜族, 土族, 达斡尔族, 仫佬族, 羌族, 布朗族, 撒拉族, 毛南族, 仡佬族, 锡伯族,
-      阿昌族, 普米族, 塔吉克族, 怒族, 乌孜别克族, 俄罗斯族, 鄂温克族, 德昂族, 保安族, 裕固族, 京族, 塔塔尔族, 独龙族, 鄂伦春族, 赫哲族, 门巴族,
-      珞巴族, 基诺族, 其他]
+  ethnicity: {type: string}
+  bank-card: {type: string, format: bank-card, maxLength: 19, example: "6222020200112233446"}
+  day-time: {type: string, x-kind: day-time, maxLength: 16, example: "2025-03-01T08:30"}
+  # each becomes two questions
+  period: {}
+  time-period: {}
+# the kinds that follow from other keys than `kind`
+implied_kinds:
+  rows: {type: array, x-kind: rows}
+  several: {type: array, uniqueItems: true}
+  list: {type: string, maxLength: 100, example: 示例}
+  plain-decimal: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,4})?$", maxLength: 17, example: "12.5"}
+  plain-amount: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,2})?$", maxLength: 15, example: "100.00"}
 # the questions below are written as in a source. Every form begins with these
 applicant:
   full_name: {title: {zh-Hans: 姓名, en: Full name}, known: name, example: 李桂芳}

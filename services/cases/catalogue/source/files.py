@@ -17,6 +17,7 @@ from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.source.compiler import ONLY_IN_SOURCES, Source
 from services.cases.catalogue.source.questions import KEYWORDS
+from services.cases.catalogue.source.shorthands import OPERATIONS, expand
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.catalogue.validation.item_rules import item_schema
 
@@ -117,12 +118,28 @@ def _walk(node: yaml.Node, path: str) -> Iterator[tuple[str, yaml.Node, yaml.Nod
 def _path_in_source(source: Source, path: str) -> str:
     if found := re.fullmatch(r"\$\.(documents|questions)\[(\d+)\](.*)", path):
         part, index, rest = found.groups()
+        rest = re.sub("only_if|only_within", "if", rest)
         return f"$.{part}.{list(source[part])[int(index)]}{rest}" if isinstance(source.get(part), dict) else path
+    if path.startswith("$.result.granted.properties.") and "asks" in source.get("result", ()):
+        return f"$.result.asks{_path_in_questions(source['result']['asks'], path)}"
     if "form" in source or not path.startswith("$.form"):
         return path
-    if found := re.fullmatch(r"\$\.form\.properties\.(\w+)\.?(.*)", path):
-        name, keyword = found.groups()
-        section = next((title for title, questions in source.get("asks", {}).items() if name in questions), None)
-        key = next((key for key, each in KEYWORDS.items() if each == keyword), keyword and f"schema.{keyword}")
-        return f"$.asks.{section}.{name}.{key}"
-    return "$.rules" if "rules" in source else "$.asks"
+    for title, questions in source.get("asks", {}).items():
+        if inner := _path_in_questions(questions, path):
+            return f"$.asks.{title}{inner}"
+    return "$.rules" if "rules" in source and not path.startswith("$.form.properties") else "$.asks"
+
+
+def _path_in_questions(questions: dict[str, Any], path: str) -> str:
+    """Return where the field that a path leads into is written among these questions, or nothing."""
+    field_name, _, rest = path.partition(".properties.")[2].partition(".")
+    name = next((name for name, each in questions.items() if field_name in expand({name: each})), None)
+    if name is None:
+        return ""
+    question, keyword = questions[name] if isinstance(questions[name], dict) else {}, rest.partition(".")[0]
+    if keyword == "items" and "rows" in question:
+        return f".{name}.rows{_path_in_questions(question['rows'], rest)}"
+    if keyword in ("x-show-if", "x-show-within"):
+        return ".if" if "if" in questions and "if" not in question else f".{name}.if"
+    keywords = KEYWORDS | dict.fromkeys(OPERATIONS, "x-computed")
+    return f".{name}." + next((key for key in question if keywords.get(key) == keyword), rest and f"schema.{rest}")

@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
+from chassis.domain import shared_lists
+from chassis.domain.shipped_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
-from services.cases import validation
-from services.cases.catalogue.source.texts import in_all_languages
+from contracts.questions import DEFAULT_ROWS, Form, decimals
+from contracts.questions.question import DECIMALS
+from services.cases.catalogue.result_fields import NUMBER
+from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
+from services.cases.catalogue.source.texts import in_all_languages, with_note
 
 KEYWORDS: Final = {
     "title": "x-title",
@@ -19,9 +25,13 @@ KEYWORDS: Final = {
     "not_after": "x-not-after",
     "shown_by": "x-shown-by",
     "public": "x-public",
-    "if": "x-show-if",
+    "list": "x-list",
+    "row": "x-row-title",
+    "decimals": "x-decimals",
 }
 """The keys of a question that become one keyword of its field."""
+_TYPED_KINDS: Final = ("rows", "several", "list", "day-time", "bank-card")
+_TEN_THOUSAND_YUAN: Final = {"zh-Hans": "万元", "en": "× 10,000 yuan"}
 
 
 @cache
@@ -33,31 +43,34 @@ def defaults() -> dict[str, Any]:
 def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
     """Return `form`, `layout` and `example` of a description."""
     sections = _sections_of(source)
-    form: dict[str, Any] = {
-        "$schema": "https://json-schema.org/draft/2020-12/schema",
-        "type": "object",
-        "additionalProperties": False,
-        "required": [],
-        "properties": {},
-    }
-    example, rules = {}, []
-    for name, written in (each for section in sections for each in section["asks"].items()):
-        question = {"title": written} if isinstance(written, str) else written
-        field, example[name] = _field_and_example(question)
-        form["properties"][name] = field
-        if question.get("optional"):
-            continue
-        if condition := field.get("x-show-if"):
-            answers = {other: {"enum": values} for other, values in condition.items()}
-            rules.append({"if": {"required": list(answers), "properties": answers}, "then": {"required": [name]}})
-        else:
-            form["required"].append(name)
-    rules += source.get("rules", ())
+    questions = {name: each for _, asks in sections for name, each in asks.items()}
+    if not _needs_typed_numbers(source, questions):
+        questions = {name: _with_plain_number(each) for name, each in questions.items()}
+    form, example = _object_and_example(questions)
+    rules = [*_standard_rules(form["properties"]), *source.get("rules", ())]
+    form = {"$schema": "https://json-schema.org/draft/2020-12/schema"} | form
     return {
         "form": form | ({"allOf": rules} if rules else {}),
-        "layout": source.get("layout") or [{"title": each["title"], "fields": list(each["asks"])} for each in sections],
-        "example": validation.asked_answers(example | source.get("example", {}), form["properties"]),
+        "layout": source.get("layout") or [{"title": title, "fields": list(asks)} for title, asks in sections],
+        "example": Form.of({"form": form}).asked(example | source.get("example", {})),
     }
+
+
+def compile_questions(written: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the schema of questions that have no layout, and an answer to each."""
+    schema, example = _object_and_example(expand(written))
+    return schema | {"x-order": list(schema["properties"])}, example
+
+
+def compile_condition(written: Mapping[str, Any], one_of: str, within: str) -> dict[str, Any]:
+    """Return the tests of an `if` for values and for ranges, under these two keywords."""
+    parts: dict[str, Any] = {}
+    for name, test in written.items():
+        if isinstance(test, dict):
+            parts.setdefault(within, {})[name] = {end: _as_text(bound) for end, bound in test.items()}
+        else:
+            parts.setdefault(one_of, {})[name] = test if isinstance(test, list) else [test]
+    return parts
 
 
 def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
@@ -65,26 +78,94 @@ def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
     return {**defaults()["applicant"], **more}
 
 
-def kind_of(question: Mapping[str, Any]) -> str:
-    return str(question.get("kind", "choice" if "choices" in question else "text"))
-
-
-def _sections_of(source: Mapping[str, Any]) -> list[dict[str, Any]]:
-    title, asks = defaults()["texts"]["applicant"], dict(source.get("asks", {}))
-    applicant = {"title": title, "asks": applicant_questions(source) | asks.pop(title["zh-Hans"], {})}
+def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
+    title, remark = defaults()["texts"]["applicant"], defaults()["remark"]
+    asks = {title: expand(each) for title, each in source.get("asks", {}).items()}
+    applicant = title, applicant_questions(source) | asks.pop(title["zh-Hans"], {})
     if "asks" not in source:
-        return [applicant, defaults()["remark"]]
-    return [applicant, *({"title": title, "asks": questions} for title, questions in asks.items())]
+        return [applicant, (remark["title"], remark["asks"])]
+    return [applicant, *((title, each) for title, each in asks.items() if each)]
+
+
+def _needs_typed_numbers(source: Mapping[str, Any], questions: Questions) -> bool:
+    """A form that nothing computes with has its decimals as texts with a pattern. Replicas of 0.4 can serve those, so
+    it can be published during an upgrade."""
+    documents, result = source.get("documents"), source.get("result")
+    parts = [*questions.values(), *(documents.values() if isinstance(documents, dict) else ())]
+    tests = (test for each in parts if isinstance(each, dict) for test in each.get("if", {}).values())
+    numbers = (each for each in questions.values() if kind_of(each) in DECIMALS)
+    return (
+        any(isinstance(each, dict) for each in tests)
+        or any(each.keys() & {"min", "max", "decimals", *OPERATIONS} for each in numbers)
+        or any(kind_of(each) in _TYPED_KINDS or "x-until" in each.get("schema", ()) for each in questions.values())
+        or (isinstance(result, dict) and "asks" in result)
+    )
+
+
+def _with_plain_number(question: dict[str, Any]) -> dict[str, Any]:
+    return question | {"kind": f"plain-{kind}"} if (kind := kind_of(question)) in DECIMALS else question
+
+
+def _object_and_example(questions: Questions) -> tuple[dict[str, Any], dict[str, Any]]:
+    fields, example, required = {}, {}, []
+    for name, question in questions.items():
+        fields[name], example[name] = _field_and_example(_like_summand(question, questions) | question)
+        if question.get("optional") or fields[name].keys() & {"x-computed", NUMBER}:
+            continue
+        if fields[name].keys() & {"x-show-if", "x-show-within"}:
+            fields[name]["x-required"] = True
+        else:
+            required.append(name)
+    return {"type": "object", "additionalProperties": False, "required": required, "properties": fields}, example
+
+
+def _standard_rules(fields: dict[str, Any]) -> list[dict[str, Any]]:
+    """Replace `x-required` with `if` and `then` where JSON Schema can say it, so that any client understands it."""
+    rules = []
+    for name, field in fields.items():
+        answers = {other: {"enum": values} for other, values in field.get("x-show-if", {}).items()}
+        is_simple = "x-show-within" not in field and all("items" not in fields.get(other, ()) for other in answers)
+        if answers and is_simple and field.pop("x-required", False):
+            rules.append({"if": {"required": list(answers), "properties": answers}, "then": {"required": [name]}})
+    return rules
+
+
+def _like_summand(question: Mapping[str, Any], questions: Questions) -> dict[str, Any]:
+    """A sum has the kind, the unit and the decimal places of its first operand."""
+    name, _, column = str(question.get("sum", [""])[0]).partition(".")
+    first = expand(questions.get(name, {}).get("rows", {})).get(column, {}) if column else questions.get(name, {})
+    keys = ("kind", "unit", "decimals") if kind_of(first) in DECIMALS else ("unit",)
+    return {key: first[key] for key in keys if key in first}
 
 
 def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any]:
     kind = kind_of(question)
-    field = defaults()["kinds"][kind] | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
+    field = defaults()["kinds"].get(kind) or defaults()["implied_kinds"][kind]
+    field = field | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
+    example = _add_keywords_of_kind(field, question, kind)
+    field |= compile_condition(question.get("if", {}), "x-show-if", "x-show-within")
+    if "unit" in question and kind not in DECIMALS:
+        field["x-title"] = with_note(question["title"], question["unit"])
+    field |= question.get("schema", {})
+    field["x-title"] = in_all_languages(field["x-title"])
+    example = question.get("example", field["enum"][0] if field.get("enum") else example)
+    if kind in DECIMALS and (number := decimals.number_of(_as_text(example))) is not None:
+        example = decimals.canonical(number, field)
+    return field, example
+
+
+def _add_keywords_of_kind(field: dict[str, Any], question: Mapping[str, Any], kind: str) -> Any:
+    """Complete a field, and return an example that fits it."""
     example = field.pop("example", None)
-    if choices := question.get("choices", field.pop("choices", None)):
-        labels = choices if isinstance(choices, dict) else {each: each for each in choices}
+    if kind in DECIMALS:
+        example = _add_decimal(field, question, Decimal(example))
+    elif kind in ("rows", "several"):
+        example = _add_array(field, question)
+    elif kind == "list":
+        example = next((each["name"]["zh-Hans"] for each in shared_lists.get(question["list"]).entries), example)
+    elif kind in ("choice", "ethnicity"):
+        labels = labels_of(question.get("choices") or ETHNIC_GROUPS.split())
         field |= {"enum": list(labels), "x-labels": labels, "maxLength": 100}
-        example = field["enum"][0]
     elif kind == "number":
         field |= {"minimum": question.get("min", field["minimum"]), "maximum": question.get("max", field["maximum"])}
         example = min(max(example, field["minimum"]), field["maximum"])
@@ -94,12 +175,42 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
         example = (example * shortest)[: min(max(shortest, len(example)), longest)]
         if kind == "code":
             field["pattern"] = "^[0-9A-Z]+$" if question.get("letters") else "^[0-9]+$"
-    if "if" in question:
-        field["x-show-if"] = {name: each if isinstance(each, list) else [each] for name, each in question["if"].items()}
-    if "unit" in question:
-        title, unit = in_all_languages(question["title"]), in_all_languages(question["unit"])
-        field["x-title"] = {
-            tag: f"{text} ({unit[tag]})" if text.isascii() else f"{text}（{unit[tag]}）" for tag, text in title.items()
-        }
-    field |= question.get("schema", {})
-    return field, question.get("example", field["enum"][0] if field.get("enum") else example)
+    return example
+
+
+def _add_decimal(field: dict[str, Any], question: Mapping[str, Any], example: Decimal) -> str:
+    """Add unit, limits and computation to a field, and return an example within the limits."""
+    if unit := question.get("unit", "%" if "share" in question else None):
+        field["x-unit"] = _TEN_THOUSAND_YUAN if unit == _TEN_THOUSAND_YUAN["zh-Hans"] else unit
+        if in_all_languages(unit)["zh-Hans"].startswith("万"):
+            field.setdefault("x-decimals", 4)
+    if computed := {key: [*map(_as_text, question[key])] for key in OPERATIONS if key in question}:
+        field |= {"readOnly": True, "x-computed": computed}
+    else:
+        field["x-minimum"] = "0"
+    for key, keyword, clamp in (("min", "x-minimum", max), ("max", "x-maximum", min)):
+        if key in question:
+            field[keyword] = _as_text(question[key])
+            example = clamp(example, Decimal(field[keyword]))
+    return f"{example:f}"
+
+
+def _add_array(field: dict[str, Any], question: Mapping[str, Any]) -> list[Any]:
+    """Add columns or choices to a field, and return an example with as few entries as it allows."""
+    fewest = question.get("min", 1)
+    if "min" in question or not question.get("optional"):
+        field["minItems"] = fewest
+    if "max" in question or "rows" in question:
+        field["maxItems"] = question.get("max", max(fewest, DEFAULT_ROWS))
+    if "rows" in question:
+        row, cells = compile_questions(question["rows"])
+        field["items"] = row | {"properties": {"id": {"type": "string"}} | row["properties"]}
+        return [{"id": f"r{number + 1}"} | cells for number in range(fewest)]
+    labels = labels_of(question["choices"])
+    field |= {"items": {"enum": list(labels)}, "x-labels": labels}
+    return list(labels)[:fewest]
+
+
+def _as_text(value: object) -> str:
+    """YAML reads 12.5 as a float, whose shortest spelling is what was written."""
+    return f"{Decimal(str(value)):f}" if isinstance(value, float) else str(value)

@@ -15,7 +15,7 @@ properties:
       minLength: 1
       additionalProperties: false
       required: [name]
-      properties: {code: null, optional: {type: boolean}}
+      properties: {code: null, optional: {type: boolean}, if: {$ref: "#/$defs/if"}}
   steps:
     items: {type: [string, object], minLength: 1}
     if: {prefixItems: [{type: string}]}
@@ -26,20 +26,35 @@ properties:
     minLength: 1
     required: null
     dependentRequired: null
-    properties: {shared: {type: boolean}}
+    properties: {shared: {type: boolean}, asks: {$ref: "#/$defs/questions", maxProperties: 30}}
   questions: {type: [object, array], maxProperties: 50, additionalProperties: {$ref: "#/$defs/languages"}}
   applicant: {type: array, uniqueItems: true}
   rules: {type: array, maxItems: 50, items: {type: object}}
   asks:
     type: object
     maxProperties: 30
-    additionalProperties:
-      type: object
-      minProperties: 1
-      maxProperties: 100
-      propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
-      additionalProperties: {$ref: "#/$defs/question"}
+    additionalProperties: {$ref: "#/$defs/questions"}
 $defs:
+  questions:
+    type: object
+    minProperties: 1
+    maxProperties: 100
+    propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
+    properties: {if: {$ref: "#/$defs/if"}}
+    additionalProperties: {$ref: "#/$defs/question"}
+  if:
+    type: object
+    minProperties: 1
+    additionalProperties:
+      type: [string, boolean, array, object]
+      minItems: 1
+      items: {type: [string, boolean]}
+      minProperties: 1
+      additionalProperties: false
+      properties: {from: {type: [number, string]}, to: {type: [number, string]}}
+  # a float has 15 exact digits
+  limit: {type: number, minimum: -999999999999999, maximum: 999999999999999}
+  operands: {type: array, items: {type: [string, number]}}
   languages: {type: [string, object], minLength: 1, maxLength: 5000}
   question:
     type: [string, object]
@@ -58,16 +73,35 @@ $defs:
         maxItems: 500
         uniqueItems: true
         items: {type: string, minLength: 1, maxLength: 100}
-      if: {additionalProperties: {type: [string, boolean, array], items: {type: [string, boolean]}}}
+      several: {type: boolean}
+      other: {type: boolean}
+      rows: {$ref: "#/$defs/questions", maxProperties: 30}
+      sum: {$ref: "#/$defs/operands", minItems: 1, maxItems: 30}
+      product: {$ref: "#/$defs/operands", minItems: 2, maxItems: 10}
+      share: {$ref: "#/$defs/operands", minItems: 2, maxItems: 2}
+      if: {$ref: "#/$defs/if"}
       unit: {$ref: "#/$defs/languages"}
-      min: {type: integer}
-      max: {type: integer}
+      min: {$ref: "#/$defs/limit"}
+      max: {$ref: "#/$defs/limit"}
       length: {type: integer, minimum: 1, maximum: 100}
       letters: {type: boolean}
-      example: {type: [string, integer, boolean]}
-      schema: {type: object, properties: {enum: {type: array, items: {type: [string, integer]}}}}
-    if: {required: [kind], properties: {kind: {const: number}}}
-    else: {properties: {min: {minimum: 1, maximum: 5000}, max: {minimum: 1, maximum: 5000}}}
+      example: {type: [string, number, boolean, array]}
+      schema:
+        type: object
+        properties: {enum: {type: array, items: {type: [string, integer]}}, format: {type: string}, maxLength: {type: integer}}
+    dependentSchemas:
+      rows: &entries {properties: {min: {maximum: 200}, max: {maximum: 200}}}
+      several: *entries
+    if:
+      anyOf:
+        - {required: [kind], properties: {kind: {enum: [amount, decimal]}}}
+        - {required: [sum]}
+        - {required: [product]}
+        - {required: [share]}
+    else:
+      properties: {min: {type: integer}, max: {type: integer}}
+      if: {required: [kind], properties: {kind: {const: number}}}
+      else: {properties: {min: {minimum: 1, maximum: 5000}, max: {minimum: 1, maximum: 5000}}}
     allOf:
       - if: {required: [kind], properties: {kind: {const: choice}}}
         then: {required: [choices]}

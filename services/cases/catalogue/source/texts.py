@@ -18,6 +18,15 @@ def in_all_languages(text: str | Mapping[str, str]) -> dict[str, str]:
     return {"zh-Hans": simplified, "zh-Hant": traditional, "en": given.get("zh-Hans", simplified), **given}
 
 
+def with_note(text: str | Mapping[str, str], note: str | Mapping[str, str]) -> dict[str, str]:
+    """Return a text with another one in brackets, such as 面积（平方米）."""
+    notes = in_all_languages(note)
+    return {
+        tag: f"{each} ({notes[tag]})" if each.isascii() else f"{each}（{notes[tag]}）"
+        for tag, each in in_all_languages(text).items()
+    }
+
+
 def with_all_languages(value: Any, schema: Any) -> Any:
     """Return a part of a description with all languages wherever its JSON Schema expects a text."""
     if not isinstance(schema, dict):
@@ -27,6 +36,8 @@ def with_all_languages(value: Any, schema: Any) -> Any:
         if name == "languages":
             return in_all_languages(value)
         return with_all_languages(value, item_schema()["$defs"][name])
+    if schema.get("else") == {"$ref": "#/$defs/row"}:
+        return with_all_languages(value, schema["else"])
     if isinstance(value, list):
         return [with_all_languages(each, schema.get("items")) for each in value]
     if isinstance(value, dict):

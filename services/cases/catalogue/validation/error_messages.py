@@ -358,6 +358,26 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "請刪除，或者把 kind 改為：{kinds}",
         "remove this, or use one of these kinds: {kinds}",
     ),
+    "not-together": (
+        "不能与 {other} 同时使用，请删除其中一个",
+        "不能與 {other} 同時使用，請刪除其中一個",
+        "this does not go with {other}; remove one of them",
+    ),
+    "only-with": (
+        "只能与 {other} 一起使用，请补上 {other} 或者删除这一项",
+        "只能與 {other} 一起使用，請補上 {other} 或者刪除這一項",
+        "this needs {other}; add that, or remove this",
+    ),
+    "rows-in-rows": (
+        "这里不能再有多行填写的问题，请把它直接写在 asks 的某一节下",
+        "這裏不能再有多行填寫的問題，請把它直接寫在 asks 的某一節下",
+        "rows cannot be here; move the question into a section of asks",
+    ),
+    "unknown-list": (
+        "没有 {code} 这个选项表，现有：{known}。本市自己的选项表请先用 onehall catalogue import-list 导入",
+        "沒有 {code} 這個選項表，現有：{known}。本市自己的選項表請先用 onehall catalogue import-list 匯入",
+        "there is no list {code}; use one of {known}, or first run: onehall catalogue import-list",
+    ),
     "no-example": (
         "{name} 的示例答案不符合要求，请检查它的限制，或者用 example 给出一个正确的答案",
         "{name} 的示例答案不符合要求，請檢查它的限制，或者用 example 給出一個正確的答案",

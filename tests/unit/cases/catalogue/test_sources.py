@@ -92,7 +92,7 @@ asks:
     born: {title: 生日, kind: dat}
     size: {title: 体型, choices: [大, 小]}
     cage: {title: 犬笼, if: {sise: 大}}
-    card: {title: 卡号, schema: {format: bank-card}}
+    card: {title: 卡号, schema: {format: iban}}
     total: {title: 合计, schema: {x-formula: a+b}}
     full_name: 犬名
 conditions: [{field: born, months_ago: 3, otherwise: 满三个月再来}]
@@ -101,7 +101,7 @@ regions:
 """
     report = check(DOG.replace("promised", "promissed") + more)
     lines = report.describe(report.errors, "en")
-    expected = {5: "promised_days?", 11: "photograph?", 14: "date?", 16: "size?", 17: "bank-card", 18: "no effect"}
+    expected = {5: "promised_days?", 11: "photograph?", 14: "date?", 16: "size?", 17: "iban", 18: "no effect"}
     expected |= {19: "rename", 22: "whole number"}
     assert [int(line.split(":")[1]) for line in lines] == list(expected), lines
     assert [line for line, words in zip(lines, expected.values(), strict=True) if words not in line] == []
@@ -140,7 +140,7 @@ def test_a_copy_is_told_what_it_has_kept_of_its_original(check):
 
 def test_a_long_file_only_gets_warnings_for_what_has_no_effect(check):
     (item,) = check(DOG).descriptions
-    item["form"]["properties"]["remark"] |= {"x-formula": "a+b", "format": "bank-card"}
+    item["form"]["properties"]["remark"] |= {"x-formula": "a+b", "format": "iban"}
     report = check(yaml.safe_dump(item))
     assert (report.errors, [each.json_path.split(".")[-1] for each in report.warnings]) == ([], ["format", "x-formula"])
 
