@@ -366,7 +366,7 @@ def problems_with(monkeypatch, parts):
         "external_logins.read",
         "places_file.find",
         "new_platform.find",
-        "unfinished_upgrade.find",
+        "command.unfinished_upgrade.find",
     ):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
     return [found for found in command._find() if found.state == State.WRONG]
