@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
@@ -18,7 +19,7 @@ from cli.common.i18n import current_language
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from contracts.errors import ServiceUnavailable
-from services.cases.catalogue import cache, directory_checks, publishing, store, withdrawal, yaml_loader
+from services.cases.catalogue import cache, compatibility, directory_checks, publishing, store, withdrawal, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
 from services.cases.catalogue.source.checks import Report, check_files
@@ -60,6 +61,7 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
         refuse(report.describe(report.errors, language))
     try:
         plan = plan_files(database, report.files)
+        _confirm_new_arrays(database, report, [each.description for each in plan.versions.values()], language)
         with database.transaction() as session:
             done = apply(session, plan, datetime.now(UTC))
             for code in done.codes:
@@ -170,6 +172,9 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
         # an import names what the directory lacks once for the whole list
         written = (each for each in others if each["online"] and "generated" not in each)
         report.warnings += _warnings_of_directory(report.descriptions or written)
+        with cases_database().transaction() as session:
+            report.errors += compatibility.upgrade_errors(session, report.descriptions)
+            report.warnings += compatibility.array_warnings(session, report.descriptions, datetime.now(UTC))
     _print_warnings(report, language)
     if errors := report.describe(report.errors, language):
         print_errors(errors)
@@ -184,6 +189,15 @@ def _published_if_reachable(language: str) -> Catalogue | None:
     except (SystemExit, ServiceUnavailable):
         click.echo(f"warning: {localize('no-platform')[language]}", err=True)
         return None
+
+
+def _confirm_new_arrays(database: Database, report: Report, descriptions: list[dict[str, Any]], language: str) -> None:
+    """Warn while the other systems can still be asked. A script is not stopped."""
+    with database.transaction() as session:
+        warnings = compatibility.array_warnings(session, descriptions, datetime.now(UTC))
+    print_errors(f"warning: {each}" for each in report.describe(warnings, language))
+    if warnings and sys.stdin.isatty():
+        click.confirm("Publish now?", abort=True)
 
 
 def _warnings_of_directory(descriptions: Iterable[dict[str, Any]]) -> Iterable[ItemError]:

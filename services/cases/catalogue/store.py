@@ -57,6 +57,14 @@ _LAST_OPEN = text(
 _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
+_CLIENTS = text(
+    """
+    SELECT item, array_agg(client) AS clients FROM (
+        SELECT item, coalesce(name, system) AS client FROM system_choices LEFT JOIN case_staff ON subject = system
+        UNION SELECT unnest(items), partner FROM filing_agreements WHERE ended_at IS NULL AND ends_at > :now
+    ) AS users WHERE item = ANY(:codes) GROUP BY item
+    """
+)
 _ORDER = "order"
 _BATCH_SIZE = 500
 """The number of rows in one statement. A round trip for each row would take longer than the rest of the import."""
@@ -109,6 +117,11 @@ class ChosenSystem:
 def list_systems(session: Session) -> dict[str, ChosenSystem]:
     """Return the systems that departments have chosen, by the codes of the items."""
     return {item: ChosenSystem(*chosen) for item, *chosen in session.execute(_SYSTEMS)}
+
+
+def list_clients(session: Session, codes: Iterable[str], now: datetime) -> dict[str, list[str]]:
+    """Return the names of the departments' systems and of the partners that use these items, by item."""
+    return {row.item: sorted(row.clients) for row in session.execute(_CLIENTS, {"codes": list(codes), "now": now})}
 
 
 def get_revision(session: Session) -> int:

@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import change_events, store
+from services.cases.catalogue import change_events, compatibility, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
@@ -215,6 +215,7 @@ def _require_valid_together(session: Session, plan: Plan) -> None:
     if not (versions := plan.versions):
         return
     new = [each.description for each in versions.values()]
+    compatibility.require_upgraded(session, new)
     others = [(code, each.version) for code, each in plan.current.items() if code not in versions]
     # imported guides refer to no other item, so their thousands are loaded only if something seems to be missing
     for wanted in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):

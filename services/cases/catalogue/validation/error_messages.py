@@ -33,6 +33,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "此事項已下線。要重新發佈，請使用第 {version} 版或更高的版本號，或者執行 onehall catalogue restore",
         "it is withdrawn; to publish it again, use version {version} or a higher one, or `onehall catalogue restore`",
     ),
+    "upgrade-unfinished": (
+        "上一个版本无法处理这项内容，请先让运维人员执行 onehall upgrade finish",
+        "上一個版本無法處理這項內容，請先讓運維人員執行 onehall upgrade finish",
+        "the previous release cannot handle this; an operator must first run: onehall upgrade finish",
+    ),
+    "new-array": (
+        "这个问题的答案在接口中将是数组，请先确认使用此事项的系统能够处理：{clients}",
+        "這個問題的答案在接口中將是陣列，請先確認使用此事項的系統能夠處理：{clients}",
+        "this answer will be an array in the API; first check that the systems of this item can handle it: {clients}",
+    ),
     "directory-unknown": ("机构目录中没有 {entry}", "機構目錄中沒有 {entry}", "the directory has no {entry}"),
     "directory-near": (
         "机构目录中没有 {entry}，是不是 {near}（{name}）？",
