@@ -126,7 +126,7 @@ def _broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple
     elif question.computed and given != answer.value:
         yield [name], "x-computed", answer.value
     elif question.columns and isinstance(given, list):
-        yield from (([name, index, "id"], rule, value) for index, rule, value in _wrong_row_ids(given))
+        yield from (([name, index, "id"], rule, value) for index, rule, value in wrong_row_ids(given))
     elif broken := _broken_by_value(field, given, siblings):
         yield [name], *broken
     elif (
@@ -143,10 +143,10 @@ def _is_missing(answer: Answer) -> bool:
     return answer.value is None and answer.is_asked and field.get("x-required", False)
 
 
-def _wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:
+def wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:
     seen = set()
     for index, row in enumerate(rows):
-        if isinstance(row, dict) and "id" in row:
+        if isinstance(row, dict) and row.get("id") is not None:
             if not (isinstance(row["id"], str) and ROW_ID.fullmatch(row["id"])):
                 yield index, "pattern", f"^{ROW_ID.pattern}$"
             elif row["id"] in seen:
@@ -322,7 +322,11 @@ def as_filed(form: object, validator: FormValidator) -> Any:
             del given[name]
         elif isinstance(given.get(name), list):
             given[name] = with_row_ids([_without_nulls(each) for each in given[name]])
-    filed = normalize(given, validator)
+    return add_computed(normalize(given, validator), validator)
+
+
+def add_computed(filed: dict[str, Any], validator: FormValidator) -> dict[str, Any]:
+    """Add the computed values to a form in place, and return it."""
     for answer, siblings in validator.walk(filed) if validator.computes else ():
         if answer.question.computed and answer.is_asked and answer.value is not None:
             # what a client has sent stays, so that a wrong value is refused

@@ -20,8 +20,8 @@ from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
 from services.cases import access_log, draft_access, validation
 from services.cases.application_payload import Application
 from services.cases.catalogue.applicant_facts import SOURCES
-from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import domain, store
+from services.cases.drafts.changes import require_object, require_within_limits, split
 from services.cases.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
 from services.cases.drafts.views import draft_view, saved_view
 from services.cases.evidence.draft_cleanup import end_of_drafts
@@ -32,7 +32,6 @@ from services.cases.workflow import roles
 EXPIRY_CHECK = "draft.look-after"
 """The name of the scheduled event that reminds of a draft and later deletes it."""
 
-_MAX_FIELDS = 200
 _SAVE = re.compile(r"([A-Za-z0-9_-]{1,64})(?:\.([0-9]{1,15}))?")
 
 
@@ -59,18 +58,17 @@ def save_draft(
     `save` is the id of this save (`domain.SaveId`), if the sender gives it one.
     """
     applicant = roles.applicant_of(tx.actor)
-    values, filled, save_id = _require_changes(changes), _require_sources(sources or {}), _require_save(save)
+    values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
     before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
     draft = before or _begin(tx, draft_id, item, base)
     _require_mine(tx.actor, draft)
-    described = tx.item(draft.item, draft.item_version)
-    _require_fields(values, described)
-    values = validation.normalize(values, described.validator)
+    validator = tx.item(draft.item, draft.item_version).validator
     known = draft.revision if base is None else base
+    values = split(values, validator, draft, known, save_id)
     if is_strict and domain.has_unseen_changes(draft, known, save_id):
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
-    validation.require_storable(merge.draft.form, "/form")
+    require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)
     return saved_view(merge, tx, known)
@@ -91,7 +89,7 @@ def begin_draft(
     `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
     With `is_ahead`, fields are filled in even if the form will only show them after other answers.
     """
-    given = _require_changes(form or {})
+    given = require_object(form or {})
     found = known_answers(tx, item, account, given, is_ahead=is_ahead)
     answers = {name: value for name, (value, _) in found.items()}
     sources = {name: source for name, (_, source) in found.items()}
@@ -135,8 +133,8 @@ def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
     offered = tx.catalogue.get_online(draft.item)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     if offered.version != draft.item_version:
-        form = offered.description["form"]
-        draft = domain.carry_over(draft, offered.version, form, channel=tx.actor.channel, at=tx.now)
+        before = tx.item(draft.item, draft.item_version).form
+        draft = domain.carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
         store.update(tx.session, tx.ciphers.drafts, draft)
     return draft_view(draft, tx)
 
@@ -280,15 +278,6 @@ def _require_mine(actor: Actor, draft: Draft) -> None:
         raise NotFound("draft", draft.id)
 
 
-def _require_changes(changes: object) -> dict[str, Any]:
-    if not isinstance(changes, dict):
-        raise InvalidInput([validation.field_error("/form", "type", "object")])
-    if len(changes) > _MAX_FIELDS:
-        raise InvalidInput([validation.field_error("/form", "maxProperties", _MAX_FIELDS)])
-    validation.require_storable(changes, "/form")
-    return changes
-
-
 def _require_save(save: object) -> SaveId | None:
     """Return the id of a save. It names the open form, and after a dot it may have a number that rises with each save
     of this form. Raise `InvalidInput` for any other text."""
@@ -304,14 +293,3 @@ def _require_sources(sources: Mapping[str, str]) -> Mapping[str, str]:
     if not set(SOURCES).issuperset(sources.values()):
         raise InvalidInput([validation.field_error("/sources", "enum", list(SOURCES))])
     return sources
-
-
-def _require_fields(changes: dict[str, Any], item: ServiceItem) -> None:
-    known = item.description["form"]["properties"]
-    errors = [
-        validation.field_error(f"/form/{validation.escaped(name)}", "additionalProperties", False)
-        for name in changes
-        if name not in known
-    ]
-    if errors:
-        raise InvalidInput(errors[: validation.MAX_ERRORS])

@@ -1,6 +1,9 @@
 """The rules of drafts: how concurrent changes from two channels are merged field by field (optimistic concurrency
 control), and which answers fit a newer form.
 
+A repeating group has an entry for each row (`holders-k3`) and for each cell (`holders-k3-share`). A row's entry is
+True, or None once the row is removed. This tombstone keeps a stale page from bringing the row back.
+
 This module uses no clock and no database.
 """
 
@@ -13,6 +16,7 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from contracts.errors import InvalidInput
+from contracts.questions import Form, Question
 
 MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""
@@ -22,6 +26,21 @@ TTL: Final = timedelta(days=30)
 
 REMINDED_BEFORE: Final = timedelta(days=3)
 """How long before a draft expires its owner is reminded."""
+
+
+def row_of(key: str) -> str | None:
+    """Return the key of the row, if this is the key of a row or of one of its cells."""
+    group, _, rest = key.partition("-")
+    return f"{group}-{rest.partition('-')[0]}" if rest else None
+
+
+def order_key(group: str) -> str:
+    """Return the key of the entry that lists the ids of a group's rows, once a client has reordered them."""
+    return f"{group}-"
+
+
+def is_order(key: str) -> bool:
+    return key.endswith("-")
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +79,14 @@ class Entry:
         its user has not changed the field."""
         return bool(value == self.before or (self.page is not None and value == self.at_first))
 
+    def is_after(self, save: SaveId | None) -> bool:
+        """Return whether it comes from a later save of the same form, which has arrived first."""
+        return bool(save and save.page == self.page and save.number is not None and save.number < (self.number or 0))
+
+    def is_known(self, base: int, save: SaveId | None) -> bool:
+        """Return whether the sender of a save has read this value, or has saved it earlier."""
+        return self.revision <= base or (save is not None and save.page == self.page and not self.is_after(save))
+
 
 @dataclass(frozen=True, slots=True)
 class Draft:
@@ -86,13 +113,35 @@ class Draft:
     filed_as: str | None = None
 
     @property
+    def answers(self) -> dict[str, Any]:
+        """The values of fields and cells, by their keys."""
+        filled = ((key, entry.value) for key, entry in self.entries.items() if entry.value is not None)
+        return {key: value for key, value in filled if key.count("-") != 1}
+
+    @property
     def form(self) -> dict[str, Any]:
-        return {name: entry.value for name, entry in self.entries.items() if entry.value is not None}
+        """The answers with rows as arrays, and without computed values."""
+        form: dict[str, Any] = {}
+        cells: dict[str, dict[str, Any]] = {}
+        for key, value in self.answers.items():
+            row, _, name = key.rpartition("-")
+            (cells.setdefault(row, {}) if row else form)[name] = value
+        for group in dict.fromkeys(key.partition("-")[0] for key in self.entries if "-" in key):
+            if ids := self.row_ids(group):
+                form[group] = [{"id": each, **cells.get(f"{group}-{each}", {})} for each in ids]
+        return form
+
+    def row_ids(self, group: str) -> list[str]:
+        """Return the rows of a group in the order that a client gave them, and the others as they were added."""
+        prefix, order = f"{group}-", self.entries.get(order_key(group))
+        rows = (key for key, entry in self.entries.items() if entry.value is True and row_of(key) == key)
+        added = [key.removeprefix(prefix) for key in rows if key.startswith(prefix)]
+        return [each for each in dict.fromkeys([*((order and order.value) or ()), *added]) if each in added]
 
     @property
     def sources(self) -> dict[str, str]:
         """Map the fields that were filled in automatically, and not changed since, to the source of their value."""
-        return {name: entry.source for name, entry in self.entries.items() if entry.source and name in self.form}
+        return {key: source for key in self.answers if (source := self.entries[key].source)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,30 +187,53 @@ def merge(
     """
     if not 0 <= base <= draft.revision:
         raise InvalidInput([{"pointer": "/base", "rule": "maximum", "value": draft.revision}])
-    conflicts, entries = [], {}
+    entries, conflicts = _merge_rows(draft, changes, base, channel, save)
+    removed = {key for key, each in {**draft.entries, **entries}.items() if row_of(key) == key and not each.value}
     for name, value in changes.items():
-        stored, source = draft.entries.get(name, Entry(None, 0, channel)), sources.get(name)
+        if row_of(name) == name or row_of(name) in removed:
+            continue
+        stored, source = draft.entries.get(name, Entry(None, 0, channel)), sources.get(name.partition("-")[0])
         sent = Entry(value, draft.revision + 1, channel, before=stored.value, source=source)
         if source is None and save is not None:
             sent = replace(sent, page=save.page, number=save.number, at_first=stored.value)
-        entry = _resolve(stored, sent, base)
-        if entry is None:
+        entry = stored if source is None and stored.is_after(save) else _resolve(stored, sent, base)
+        if entry is None and not is_order(name):
             conflicts.append(Conflict(name, stored.value, value, stored.channel))
-        elif entry != stored:
+        elif entry is not None and entry != stored:
             entries[name] = entry
-    merged = replace(draft, entries={**draft.entries, **entries}) if entries else draft
+    kept = {key: entry for key, entry in draft.entries.items() if key in removed or row_of(key) not in removed}
+    merged = replace(draft, entries=kept | entries) if entries else draft
     if any(entry.revision > draft.revision for entry in entries.values()):
         merged = replace(merged, revision=draft.revision + 1, channel=channel, updated_at=at, expires_at=at + TTL)
     return Merge(merged, tuple(conflicts))
+
+
+def _merge_rows(
+    draft: Draft, changes: Mapping[str, Any], base: int, channel: str, save: SaveId | None
+) -> tuple[dict[str, Entry], list[Conflict]]:
+    """Return the entries of the rows that a save adds or removes. A cell adds its row, because saves can overtake each
+    other. Removing a row with an answer that the sender has not seen is a conflict, and so is changing a removed one.
+    """
+    sent = Entry(True, draft.revision + 1, channel)
+    sent = replace(sent, page=save.page, number=save.number) if save else sent
+    unseen = {row_of(key): entry for key in draft.answers if not (entry := draft.entries[key]).is_known(base, save)}
+    entries, conflicts = {}, []
+    for row in dict.fromkeys(filter(None, map(row_of, changes))):
+        stored, is_removed = draft.entries.get(row), row in changes and changes[row] is None
+        if is_removed and row in unseen:
+            conflicts.append(Conflict(row, True, None, unseen[row].channel))
+        elif stored is None or (is_removed and stored.value):
+            entries[row] = replace(sent, value=None) if is_removed else sent
+    for key, value in changes.items():
+        if value is not None and (gone := draft.entries.get(row_of(key) or "")) and not gone.value:
+            conflicts.append(Conflict(key, None, value, gone.channel))
+    return entries, conflicts
 
 
 def _resolve(stored: Entry, sent: Entry, base: int) -> Entry | None:
     """Return which of two entries for a field counts: the stored one, or the one that was sent. Return None if both
     were changed at the same time."""
     is_own = sent.page is not None and sent.page == stored.page
-    if is_own and sent.number is not None and stored.number is not None and sent.number < stored.number:
-        # a later save of the same form has arrived before this one
-        return stored
     if sent.value == stored.value and sent.source in (None, stored.source):
         if sent.number is None:
             return stored
@@ -183,16 +255,20 @@ def has_unseen_changes(draft: Draft, known: int, save: SaveId | None) -> bool:
     return draft.revision != known and (not since or any(page != save.page for page in since))
 
 
-def carry_over(draft: Draft, version: int, form: Mapping[str, Any], *, channel: str, at: datetime) -> Draft:
-    """Move the draft to another version of its item. `form` is the JSON Schema of that version's form.
+def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel: str, at: datetime) -> Draft:
+    """Move the draft from the form `before` to that of another version of its item.
 
-    An answer goes to `left_over` if that form has no such field, or if the field cannot show the value.
+    An answer goes to `left_over` if that form has no such field or column, or if it cannot show the value.
     """
-    properties: Mapping[str, Any] = form["properties"]
-    fitting = {
-        name: entry for name, entry in draft.entries.items() if name in properties and fits(entry, properties[name])
-    }
-    left = {name: value for name, value in draft.form.items() if name not in fitting}
+    groups = {each.name for each in form.groups}
+
+    def stays(key: str, value: Any) -> bool:
+        if key.count("-") == 1:
+            return key.partition("-")[0] in groups
+        return fits(value, form.question(key), before.question(key))
+
+    fitting = {key: entry for key, entry in draft.entries.items() if stays(key, entry.value)}
+    left = {key: value for key, value in draft.answers.items() if key not in fitting}
     return replace(
         draft,
         item_version=version,
@@ -205,14 +281,21 @@ def carry_over(draft: Draft, version: int, form: Mapping[str, Any], *, channel: 
     )
 
 
-def fits(entry: Entry, schema: Mapping[str, Any]) -> bool:
-    """Return whether a field can show the value: it has the right type, and is one of the choices if there are any.
-
-    Other errors do not matter here. They are reported when the form is filed.
-    """
-    value = entry.value
+def fits(value: Any, question: Question | None, before: Question | None) -> bool:
+    """Return whether a field can show the answer to the question `before`: it has the right type and unit, and is among
+    the choices if there are any. Other errors are reported when the form is filed."""
+    if question is None or question.computed or question.columns or _unit_of(question) != _unit_of(before):
+        return False
+    if question.kind == "choices" and value is not None:
+        return isinstance(value, list) and all(each in question.choices for each in value)
+    schema = question.schema
     if value is None or ("enum" in schema and value in schema["enum"]):
         return True
     kinds: dict[str, Any] = {"string": str, "integer": int | str, "number": int | float | str, "boolean": bool}
     kind = kinds.get(schema["type"], object)
     return "enum" not in schema and isinstance(value, kind) and (kind is bool or not isinstance(value, bool))
+
+
+def _unit_of(question: Question | None) -> str:
+    """An amount without a unit is in 元."""
+    return str((question.schema if question else {}).get("x-unit", {}).get("zh-Hans", "元"))

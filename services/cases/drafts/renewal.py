@@ -9,7 +9,8 @@ from typing import Any, Final
 
 from contracts import access
 from contracts.errors import ActionNotAllowed
-from services.cases import access_log, validation
+from contracts.questions import Question
+from services.cases import access_log
 from services.cases import store as cases
 from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import CLEAN, documents_of
@@ -18,7 +19,7 @@ from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import store as draft_store
 from services.cases.drafts.commands import save_draft
-from services.cases.drafts.domain import Entry, fits
+from services.cases.drafts.domain import fits
 from services.cases.prefilling.form_fill import Answers, fill
 from services.cases.results import store as results
 from services.cases.results.access import require_own
@@ -87,16 +88,31 @@ def _answers(
     """Return the earlier answers that today's form still asks for. Newer facts from the account replace them."""
     form: dict[str, Any] = offered.description["form"]
     answered = cases.load_form(tx.session, result.number)
+    before = tx.item(result.item, result.item_version).form
     found: Answers = {
         name: (value, applicant_facts.CERTIFICATE if name in content.fields else applicant_facts.CASE)
-        for name, value in answered.items()
-        if name in form["properties"] and fits(Entry(value, 0, ""), form["properties"][name])
+        for name, value in _fitting(answered, offered.form.questions, before.questions).items()
     }
     own = list(applicant_facts.of_account(account))
     if applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
         found |= fill(offered, own, {}, _OFTEN_CHANGED)
-    answers = {name: value for name, (value, _) in found.items()}
-    return {name: found[name] for name in found if validation.is_asked(form["properties"][name], answers)}
+    asked = offered.form.asked({name: value for name, (value, _) in found.items()})
+    return {name: (asked[name], source) for name, (_, source) in found.items() if name in asked}
+
+
+def _fitting(
+    answers: Mapping[str, Any], questions: Mapping[str, Question], before: Mapping[str, Question]
+) -> dict[str, Any]:
+    """Return the answers that fit today's questions. Rows keep their ids, and so their files. If there are too many for
+    today's form, none is copied, because nobody might notice that the last ones are missing."""
+    kept = {}
+    for name, value in answers.items():
+        new, old = questions.get(name), before.get(name)
+        if fits(value, new, old):
+            kept[name] = value
+        elif new and old and new.columns and old.columns and len(value) <= new.max_rows:
+            kept[name] = [{"id": row["id"]} | _fitting(row, new.columns, old.columns) for row in value]
+    return kept
 
 
 def _files(tx: Transaction, offered: ServiceItem, result: Result) -> list[dict[str, Any]]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.case_responses import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
+from services.cases import validation
 from services.cases.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
@@ -51,7 +52,7 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     """
     return {
         **listed_view(draft, tx),
-        "form": draft.form,
+        "form": _with_computed(draft, tx),
         "sources": draft.sources,
         "left_over": dict(draft.left_over),
         "is_lost": draft.is_lost,
@@ -69,25 +70,32 @@ def saved_view(merge: Merge, tx: Transaction, base: int) -> SavedDraft:
     ]
     conflicting = {each.field for each in merge.conflicts}
     changed = {
-        name: entry.value for name, entry in draft.entries.items() if base < entry.revision and name not in conflicting
+        name: entry.value
+        for name, entry in draft.entries.items()
+        if base < entry.revision and name not in conflicting and not domain.is_order(name)
     }
     return {
         **listed_view(draft, tx),
-        "form": draft.form,
+        "form": _with_computed(draft, tx),
         "sources": draft.sources,
         "conflicts": conflicts,
         "changed": changed,
     }
 
 
+def _with_computed(draft: Draft, tx: Transaction) -> dict[str, Any]:
+    return validation.add_computed(draft.form, tx.item(draft.item, draft.item_version).validator)
+
+
 def _newer(draft: Draft, tx: Transaction) -> NewerVersion | None:
     published = tx.catalogue.get(draft.item) if draft.item in tx.catalogue else None
     if published is None or not published.is_online or tx.open_item(draft.item, draft.item_version):
         return None
+    before = tx.item(draft.item, draft.item_version).form
     carried = domain.carry_over(
-        draft, published.version, published.description["form"], channel=draft.channel, at=draft.updated_at
+        draft, published.version, published.form, before, channel=draft.channel, at=draft.updated_at
     )
-    answered = draft.form
+    answered = draft.answers
     return {
         "version": published.version,
         "fits": [name for name in answered if name in carried.entries],

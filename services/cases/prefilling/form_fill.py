@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from contracts.identity_documents import recognized
@@ -43,7 +43,8 @@ def fill(
             if found is not None:
                 filled |= {answered: (value, each.source) for answered, value in found.items()}
                 break
-    return filled if is_ahead else dict(_asked(properties, filled, given))
+    asked = item.form.asked({name: value for name, (value, _) in filled.items()} | dict(given))
+    return {name: answer for name, answer in filled.items() if is_ahead or name in asked}
 
 
 def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:
@@ -65,11 +66,4 @@ def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:
 
 
 def _without_condition(field: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: rule for name, rule in field.items() if name != validation.NOT_ASKED}
-
-
-def _asked(
-    properties: Mapping[str, Any], filled: Answers, given: Mapping[str, Any]
-) -> Iterator[tuple[str, tuple[Any, str]]]:
-    answers = {name: value for name, (value, _) in filled.items()} | dict(given)
-    return ((name, answer) for name, answer in filled.items() if validation.is_asked(properties[name], answers))
+    return {name: rule for name, rule in field.items() if name not in (validation.NOT_ASKED, "x-show-within")}
