@@ -185,10 +185,12 @@ class Site(TypedDict, total=False):
 
 
 class ListEntry(TypedDict):
-    """The answer in a form is the `name` in simplified Chinese. `code` is what other systems call the entry."""
+    """The answer in a form is the `name` in simplified Chinese. `code` is what other systems call the entry. A
+    closed one is no longer offered, but stays a valid answer."""
 
     name: Text
     code: NotRequired[str]
+    closed: NotRequired[bool]
 
 
 class City(TypedDict):

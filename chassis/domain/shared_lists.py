@@ -17,7 +17,8 @@ from contracts.city import ListEntry
 
 class ChoiceList:
     def __init__(self, entries: list[ListEntry]) -> None:
-        self.entries = entries
+        self.with_closed = entries
+        self.entries = [each for each in entries if not each.get("closed")]
         self._names = {each["name"]["zh-Hans"]: each["name"] for each in entries}
 
     def __contains__(self, answer: object) -> bool:
@@ -30,9 +31,10 @@ class ChoiceList:
         """An answer that has left the list is shown as it was given."""
         return self._names.get(answer, {}).get(language, answer)
 
-    def options(self, language: str) -> list[tuple[str, str]]:
-        """Return each answer with its label."""
-        return [(answer, name[language]) for answer, name in self._names.items()]
+    def options(self, language: str, chosen: object = None) -> list[tuple[str, str]]:
+        """Return each answer that is offered, with its label. A closed one is offered only if it is `chosen`."""
+        names = (e["name"] for e in self.with_closed if not e.get("closed") or e["name"]["zh-Hans"] == chosen)
+        return [(name["zh-Hans"], name[language]) for name in names]
 
     def find(self, typed: str) -> str | None:
         """Return the answer that a text means: by a label in any language, a code, or a part that only it has."""

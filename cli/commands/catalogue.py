@@ -12,7 +12,7 @@ import click
 import yaml
 
 from chassis.db.database import Database
-from cli.commands import catalogue_import, catalogue_opening, catalogue_templates
+from cli.commands import catalogue_import, catalogue_import_lists, catalogue_opening, catalogue_templates
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import current_language
@@ -45,6 +45,8 @@ catalogue.add_command(catalogue_templates.copy_template)
 catalogue.add_command(catalogue_opening.open_items)
 catalogue.add_command(catalogue_opening.close_items)
 catalogue.add_command(catalogue_import.import_list)
+catalogue.add_command(catalogue_import_lists.show_lists)
+catalogue.add_command(catalogue_import_lists.import_shared_list)
 
 
 @catalogue.command()

@@ -9,7 +9,7 @@ from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
 from gateway.api.documents import declarations, documents, evidence, resumable_uploads
 from gateway.api.feedback import messages, rectifications
-from gateway.api.filing import drafts, service_items
+from gateway.api.filing import drafts, service_items, shared_lists
 from gateway.api.halls import halls
 from gateway.api.internal import contacts, otp_delivery
 from gateway.api.joint import joint_cases
@@ -52,5 +52,6 @@ ROUTERS = tuple(
         standard_texts,
         pictures,
         halls,
+        shared_lists,
     )
 )

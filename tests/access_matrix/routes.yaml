@@ -405,6 +405,7 @@ leads-back:
 open:
   - GET /api/v1/items/{code}
   - GET /api/v1/items/{code}/known-answers
+  - GET /api/v1/lists/{code}
   - GET /api/v1/halls/{hall}
   - GET /halls/{hall}
   - GET /items/{code}

@@ -9,10 +9,11 @@ from typing import Any
 
 from chassis.config.demo_mode import is_demo
 from chassis.db.database import Database, Session
+from chassis.domain import shared_lists
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from contracts.errors import NotFound
-from services.cases.catalogue import publishing, store, yaml_loader
+from services.cases.catalogue import own_lists, publishing, store, yaml_loader
 from services.cases.catalogue.blank_forms import load_blank_forms
 from services.cases.catalogue.interning import InternPool
 from services.cases.catalogue.model import Catalogue, ServiceItem
@@ -105,6 +106,8 @@ def load(
     seniority = store.list_oldest_first(session, _rival_issuers(shown))
     catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)), seniority)
     catalogue.blank_forms = load_blank_forms(session)
+    catalogue.lists = own_lists.load(session)
+    shared_lists.use(catalogue.lists)
     return catalogue
 
 

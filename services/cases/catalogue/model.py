@@ -14,6 +14,7 @@ from typing import Any
 
 from chassis.domain import department_codes
 from chassis.domain.service_referrals import ServiceReferral
+from contracts.city import ListEntry
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from contracts.questions import Form
@@ -359,6 +360,7 @@ class Catalogue:
         self.referrals = referrals
         self.systems = systems
         self.blank_forms: Mapping[tuple[str, str], Mapping[str, Any]] = {}
+        self.lists: dict[str, list[ListEntry]] = {}
         self._seniority = {code: -rank for rank, code in enumerate(seniority)}
         self.declared_names: Mapping[str, dict[str, str]] = {}
         self.revision = revision

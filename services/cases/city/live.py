@@ -97,5 +97,7 @@ def _city(version: store.Version, catalogue: Catalogue, settings: CasesSettings)
         directory=directory.for_readers(directory.with_implied(directory.entered(version, file), used)),
         site=texts.completed(version.site),
     )
+    if catalogue.lists:
+        city["lists"] = catalogue.lists
     city["tag"] = hashlib.sha256(json.dumps(city, sort_keys=True).encode()).hexdigest()[:32]
     return city

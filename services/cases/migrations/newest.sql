@@ -999,6 +999,11 @@ CREATE TABLE second_officer_requests (
     outcome text
 );
 
+CREATE TABLE shared_lists (
+    code text NOT NULL,
+    entries jsonb NOT NULL
+);
+
 CREATE TABLE source_agreements (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     source text NOT NULL,
@@ -1124,7 +1129,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0090');
+INSERT INTO alembic_version VALUES ('0091');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1401,6 +1406,9 @@ ALTER TABLE ONLY searches_in_vain
 
 ALTER TABLE ONLY second_officer_requests
     ADD CONSTRAINT second_officer_requests_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY shared_lists
+    ADD CONSTRAINT shared_lists_pkey PRIMARY KEY (code);
 
 ALTER TABLE ONLY source_agreements
     ADD CONSTRAINT source_agreements_pkey PRIMARY KEY (id);

@@ -76,6 +76,7 @@ def hall(cases_database: Database) -> Iterator[Hall]:
 
 def search_items(hall: Hall) -> None:
     hall.citizen.get("/items?q=residense")
+    hall.citizen.get("/lists/ethnic-groups")
     for item in shipped().all():
         hall.citizen.get(f"/items/{item.code}")
 

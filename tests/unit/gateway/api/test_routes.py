@@ -19,6 +19,7 @@ from tests.support.gateway.fakes import CASE, ITEM, FakeRpc, bearer, make_gatewa
 PUBLIC = {
     ("GET", "/api/v1/bulletins"),
     ("GET", "/api/v1/bulletins/{bulletin}"),
+    ("GET", "/api/v1/lists/{code}"),
     ("GET", "/api/v1/halls"),
     ("GET", "/api/v1/halls/{hall}"),
     ("GET", "/api/v1/items"),

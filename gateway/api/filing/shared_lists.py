@@ -1,0 +1,39 @@
+"""The shared lists from which forms choose, which are public."""
+
+from __future__ import annotations
+
+from pydantic import BaseModel, Field
+
+from chassis.domain import shared_lists
+from contracts.errors import NotFound, ServiceUnavailable
+from gateway import city
+from gateway.api.router_factory import make_router
+from gateway.api.schemas import LanguageText
+
+router = make_router("items", "/lists")
+
+
+class SharedListEntry(BaseModel):
+    value: str = Field(description="the answer in a form")
+    label: LanguageText
+    code: str | None = Field(description="its code in a standard, or in the city's other systems")
+    is_closed: bool = Field(description="whether it is no longer offered. Cases may still have it")
+
+
+class SharedList(BaseModel):
+    items: list[SharedListEntry]
+
+
+@router.get("/{code:code}")
+async def get_shared_list(code: str) -> SharedList:
+    """Get all entries of the list that a field names in `x-list`. It can change without a new version of the item."""
+    if not (found := shared_lists.get(code)):
+        raise NotFound("list", code) if city.current().is_known else ServiceUnavailable("cases")
+    return SharedList(
+        items=[
+            SharedListEntry(
+                value=each["name"]["zh-Hans"], label=each["name"], code=each.get("code"), is_closed="closed" in each
+            )
+            for each in found.with_closed
+        ]
+    )
