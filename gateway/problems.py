@@ -284,7 +284,8 @@ def _describe_for_api(field_error: Fault, translate: Catalogue) -> str:
 def describe_error(field_error: Fault, translate: Catalogue) -> str:
     value = _shown(field_error.get("value"))
     keys = (f"rule.{field_error['rule']}.{value}", f"rule.{field_error['rule']}", "rule.other")
-    return translate(next(key for key in keys if key in translate), value=value)
+    kilobytes = int(value) // 1024 if field_error["rule"] == "maxBytes" else None
+    return translate(next(key for key in keys if key in translate), value=value, kilobytes=kilobytes)
 
 
 def _shown(value: Any) -> str:

@@ -12,6 +12,7 @@ from typing import Any
 
 from contracts.doubts import numbers, persons, words
 from contracts.doubts.doubt import Doubt
+from contracts.questions import flatten
 
 __all__ = ["Doubt", "find_doubts"]
 
@@ -19,8 +20,10 @@ __all__ = ["Doubt", "find_doubts"]
 def find_doubts(item: Mapping[str, Any], answers: Mapping[str, Any]) -> list[Doubt]:
     """Return the plausibility warnings about the answers to the form of a service item, in the order of the form.
 
-    There is at most one warning for each field. `answers` have the spelling that we store.
+    There is at most one warning for each field. `answers` have the spelling that we store. A warning about a cell
+    names its key, such as `holders-k3-name`.
     """
+    item, answers = flatten(item, answers)
     found: dict[str, Doubt] = {}
     for warning in _every(item, answers):
         found.setdefault(warning.field, warning)
@@ -31,4 +34,5 @@ def _every(item: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doub
     everybody = persons.persons_in(item)
     yield from words.find(item["form"], answers, {each.name for each in everybody})
     yield from persons.find(item["form"]["properties"], answers, everybody)
+    yield from persons.find_in_rows(item["form"]["properties"], answers)
     yield from numbers.find(item["form"]["properties"], answers)

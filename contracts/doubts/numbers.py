@@ -8,10 +8,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from contracts.doubts.doubt import Doubt
+from contracts.questions import Condition, kind_of
 from contracts.telephones import telephone
-from contracts.typed_forms import asks_for_phone
 
-_OF_PERSONS: Final = frozenset(("citizen-id", "identity-document"))
 _MIN_LENGTH: Final = 8
 """The minimum length at which two equal numbers count as a mistake. Shorter ones may be equal by chance."""
 _ONE_SIGN: Final = re.compile(r"([0-9])\1{5,}")
@@ -19,13 +18,13 @@ _NO_SIGN: Final = re.compile("[^0-9A-Z]")
 
 
 def find(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:
-    phones = [name for name, field in properties.items() if asks_for_phone(field)]
+    phones = [name for name, field in properties.items() if kind_of(field) == "phone"]
     for name in phones:
         yield from _telephone(name, answers.get(name))
     if not any(answers.get(name) for name in phones):
         # whoever has no telephone leaves the question out, and so does whoever has overlooked it
         own = (name for name in phones if properties[name].get("x-known") == "phone")
-        yield from (Doubt(name, "no-phone") for name in own if "x-show-if" not in properties[name])
+        yield from (Doubt(name, "no-phone") for name in own if not Condition.of_field(properties[name]))
     yield from _repeated(properties, answers)
     for name, field in properties.items():
         for other in field.get("x-unlike", ()):
@@ -51,9 +50,9 @@ def _repeated(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iter
         answer = answers.get(name)
         if not isinstance(answer, str) or not ("pattern" in field or "format" in field):
             continue
-        if field.get("format") in _OF_PERSONS or asks_for_phone(field):
+        if kind_of(field) in ("id-number", "phone"):
             seen.setdefault(_NO_SIGN.sub("", answer), name)
-        elif "pattern" in field:
+        elif "pattern" in field or kind_of(field) == "bank-card":
             things.append((name, _NO_SIGN.sub("", answer)))
     for name, number in things:
         if len(number) >= _MIN_LENGTH and number in seen:

@@ -14,6 +14,7 @@ from typing import Any, Final
 from contracts import typed
 from contracts.doubts.doubt import Doubt
 from contracts.identity_documents import ID_NUMBER, birth_date, spelled
+from contracts.questions import kind_of
 
 FEMALE, MALE = "female", "male"
 
@@ -66,6 +67,16 @@ def persons_in(item: Mapping[str, Any]) -> list[Person]:
     taken = {name for each in declared for name in (each.name, each.id_number, each.birth_date)}
     own = {key: marked[fact] for fact, key in _FACTS.items() if fact in marked and marked[fact] not in taken}
     return [*declared, Person("", **own, is_applicant=True)] if own else declared
+
+
+def find_in_rows(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:
+    """Yield a warning for an ID number that an earlier row of a flattened form has in the same column."""
+    first: dict[tuple[str, str, str], str] = {}
+    for key, field in properties.items():
+        if "-" in key and kind_of(field) == "id-number" and answers.get(key):
+            group, *_, column = key.split("-")
+            if (other := first.setdefault((group, column, str(answers[key])), key)) != key:
+                yield Doubt(key, "same-number", other)
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,7 +163,9 @@ def _before_birth(
         if not (each.person.is_applicant and born):
             continue
         for name, field in properties.items():
-            day = _day(answers.get(name)) if field.get("format") == "date" and name not in birthdays else None
+            # a row is about somebody or something else, such as a parent
+            is_own_day = kind_of(field) == "date" and name not in birthdays and "-" not in name
+            day = _day(answers.get(name)) if is_own_day else None
             if day and day < born:
                 yield Doubt(name, "before-birth", each.person.id_number if each.born else each.person.birth_date)
 

@@ -13,9 +13,8 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
 from contracts.doubts.doubt import Doubt
-from contracts.typed_forms import asks_for_phone
+from contracts.questions import kind_of
 
-_SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const"))
 _ADDRESSES: Final = frozenset(("address", "registered-address", "postal-address"))
 _IS_NAME: Final = re.compile("(?<!成员)(?<!人员)姓名$")
 _IS_ADDRESS: Final = re.compile("地址|住址|住所|经营场所")
@@ -47,7 +46,7 @@ def find(form: Mapping[str, Any], answers: Mapping[str, Any], names: Collection[
     """Yield a warning for each answer that is only a placeholder. `names` are fields that ask for somebody's name."""
     for name, field in form["properties"].items():
         answer = answers.get(name)
-        if isinstance(answer, str) and answer.strip() and _is_free(field):
+        if isinstance(answer, str) and answer.strip() and kind_of(field) in ("text", "long-text"):
             is_needed = name in form.get("required", ())
             if rule := _broken(field, answer.strip(), is_name_asked=name in names, is_needed=is_needed):
                 yield Doubt(name, rule)
@@ -84,7 +83,3 @@ def _has_content(text: str) -> bool:
 def _has_letters(text: str) -> bool:
     """Whether a text has a letter of any script. 〇 is a number for Unicode, and a part of names."""
     return any(unicodedata.category(char)[0] == "L" or char == "〇" for char in text)
-
-
-def _is_free(field: Mapping[str, Any]) -> bool:
-    return field.get("type") == "string" and _SPELLING_KEYWORDS.isdisjoint(field) and not asks_for_phone(field)

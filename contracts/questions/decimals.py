@@ -29,12 +29,11 @@ def parse(text: str, field: Mapping[str, Any]) -> Decimal | None:
 
     A typed unit wins: in a field for 万元, `5`, `5万`, `50000元` and `¥50,000` are all 5.
     """
-    units = field.get("x-unit") or ({"zh-Hans": "元"} if field.get("x-kind") == "amount" else {})
-    own = units.get("zh-Hans", "")
+    own = unit_of(field)
     rest = whole = unicodedata.normalize("NFKC", text).replace("。", ".").strip()
     scale = _POWERS.get(own[:1], 0)
     # an English unit may hide its multiple in words, so only Chinese ones are read then
-    for unit in (each for each in units.values() if not scale or each[:1] in _POWERS):
+    for unit in (each for each in (own, *field.get("x-unit", {}).values()) if not scale or each[:1] in _POWERS):
         rest = rest.removesuffix(unicodedata.normalize("NFKC", unit).lstrip(_MULTIPLES)).rstrip()
     power = _POWERS.get(rest[-1:], 0)
     rest = rest[:-1] if power else rest
@@ -43,6 +42,11 @@ def parse(text: str, field: Mapping[str, Any]) -> Decimal | None:
     if number is None or (has_currency and not own.lstrip(_MULTIPLES).startswith("元")):
         return None
     return number.scaleb(power - scale, EXACT) if has_currency or rest != whole else number
+
+
+def unit_of(field: Mapping[str, Any]) -> str:
+    """Return the Chinese unit of an amount or a decimal. It is empty if there is none."""
+    return str(field.get("x-unit", {}).get("zh-Hans", "元" if field.get("x-kind") == "amount" else ""))
 
 
 def places_of(field: Mapping[str, Any]) -> int:

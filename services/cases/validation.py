@@ -6,25 +6,22 @@ import json
 import math
 import re
 from collections.abc import Iterator, Mapping
-from decimal import Decimal
 from functools import cached_property
-from typing import Any, TypeGuard
+from typing import Any
 
 from jsonschema import Draft202012Validator, FormatChecker
 from jsonschema.exceptions import ValidationError
 from jsonschema.validators import extend
 
-from chassis.domain import shared_lists
-from chassis.util import clock
 from contracts import typed, typed_forms
 from contracts.credit_codes import credit_code
 from contracts.errors import Fault, InvalidInput
 from contracts.id_numbers import is_id_number
-from contracts.identity_documents import ID_NUMBER, KINDS, recognized, spelled
-from contracts.questions import MAX_ROWS, ROW_ID, Answer, Condition, Form, decimals, with_row_ids
-from contracts.questions.question import DECIMALS
+from contracts.identity_documents import recognized
+from contracts.questions import MAX_ROWS, Answer, Condition, Form, with_row_ids
 from contracts.telephones import telephone
-from services.cases.case_number import filing_day
+from services.cases.answer_rules import broken_rules
+from services.cases.answer_rules import is_day as is_day
 
 MAX_BYTES = 65_536
 ROW_BYTES = 2_048
@@ -32,10 +29,6 @@ ROW_BYTES = 2_048
 MAX_DEPTH = 8
 MAX_ERRORS = 100
 MAX_NOTE = 2_000
-NOT_ASKED = "x-show-if"
-NOT_AFTER = "x-not-after"
-DOCUMENT = "x-document"
-TODAY = "today"
 FIRST_YEAR, LAST_YEAR = 1900, 2999
 """The years that lists and statistics accept. Dates near the last year that Python knows would cause errors in
 calculations."""
@@ -112,87 +105,6 @@ def _properties(
                 yield ValidationError("is no text", path=[name], validator="characters", validator_value=True)
 
 
-def _broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[list[str | int], str, Any]]:
-    """Yield the path, name and value of each rule that an answer breaks, and that JSON Schema cannot express.
-    `siblings` are the answers of its row, or of the form."""
-    question, field = answer.question, answer.question.schema
-    name, given = question.name, siblings.get(question.name)
-    if _is_missing(answer):
-        yield [name], "required", True
-    elif name not in siblings:
-        return
-    elif not answer.is_asked:
-        yield [name], NOT_ASKED, False
-    elif question.computed and given != answer.value:
-        yield [name], "x-computed", answer.value
-    elif question.columns and isinstance(given, list):
-        yield from (([name, index, "id"], rule, value) for index, rule, value in wrong_row_ids(given))
-    elif broken := _broken_by_value(field, given, siblings):
-        yield [name], *broken
-    elif (
-        (end := field.get("x-until")) and _is_moment(given) and _is_moment(siblings.get(end)) and siblings[end] < given
-    ):
-        yield [end], "x-not-before", given
-
-
-def _is_missing(answer: Answer) -> bool:
-    """Whether a required answer is missing in a way that `required` and `minItems` do not see."""
-    field = answer.question.schema
-    if answer.value == [] and field.get("type") == "array":
-        return answer.is_asked and answer.is_required and not field.get("minItems")
-    return answer.value is None and answer.is_asked and field.get("x-required", False)
-
-
-def wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:
-    seen = set()
-    for index, row in enumerate(rows):
-        if isinstance(row, dict) and row.get("id") is not None:
-            if not (isinstance(row["id"], str) and ROW_ID.fullmatch(row["id"])):
-                yield index, "pattern", f"^{ROW_ID.pattern}$"
-            elif row["id"] in seen:
-                yield index, "uniqueId", True
-            seen.add(str(row["id"]))
-
-
-def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str, Any]) -> tuple[str, Any] | None:
-    if (last := _last_day(field, siblings)) and _is_moment(given) and given[: len(last)] > last:
-        return NOT_AFTER, last
-    if (kind := _kind_of_document(field, siblings)) and spelled(kind, str(given)) != given:
-        return "format", kind
-    if not isinstance(given, str):
-        return None
-    if "x-list" in field and given not in shared_lists.get(field["x-list"]):
-        return "x-list", field["x-list"]
-    if field.get("x-kind") == "day-time" and typed.day_time(given) != given:
-        return "format", "day-time"
-    return _broken_by_decimal(field, given) if field.get("x-kind") in DECIMALS else None
-
-
-def _broken_by_decimal(field: Mapping[str, Any], given: str) -> tuple[str, Any] | None:
-    if (number := decimals.number_of(given)) is None:
-        return "format", "decimal"
-    if decimals.rounded(number, field) != number:
-        return "x-decimals", decimals.places_of(field)
-    if number < Decimal(field.get("x-minimum", number)):
-        return "minimum", field["x-minimum"]
-    return ("maximum", field["x-maximum"]) if number > Decimal(field.get("x-maximum", number)) else None
-
-
-def _is_moment(value: object) -> TypeGuard[str]:
-    return isinstance(value, str) and value in (typed.day(value), typed.day_time(value))
-
-
-def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:
-    """Return the kind of the identity document whose number this field asks for.
-
-    The kind is the answer to the field that `x-document` names. Without an answer it is the ID card. Return None if
-    `x-document` is missing or the kind is unknown.
-    """
-    kind = form.get(field[DOCUMENT], ID_NUMBER) if DOCUMENT in field else None
-    # an unknown kind is reported at the field of the kind
-    return kind if kind in KINDS else None
-
-
 def _has_forbidden_characters(field: Mapping[str, Any], answer: object) -> bool:
     """Return whether the answer has control characters, or a line break although the field has only one line.
 
@@ -203,20 +115,6 @@ def _has_forbidden_characters(field: Mapping[str, Any], answer: object) -> bool:
     return bool(_CONTROL_CHARACTERS.search(answer) or (typed_forms.is_one_line(field) and _BREAK.search(answer)))
 
 
-def _last_day(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:
-    """Return the last day that `x-not-after` allows: the earliest of `today` and the dates in other fields that it
-    names."""
-    names = field.get(NOT_AFTER)
-    if not names:
-        return None
-    days = {TODAY: filing_day(clock.now()).isoformat()}
-    return min((day for name in names if is_day(day := days.get(name, form.get(name)))), default=None)
-
-
-def is_day(value: object) -> TypeGuard[str]:
-    return isinstance(value, str) and FORMATS.conforms(value, "date")
-
-
 def is_asked(field: Mapping[str, Any], form: Mapping[str, Any]) -> bool:
     return Condition.of_field(field).is_met(form)
 
@@ -224,10 +122,6 @@ def is_asked(field: Mapping[str, Any], form: Mapping[str, Any]) -> bool:
 def only_asked(form: Mapping[str, Any], validator: FormValidator) -> dict[str, Any]:
     """Return the form with fresh computed values, and without answers to questions that it no longer asks."""
     return validator.form.asked(form)
-
-
-def asked_answers(form: Mapping[str, Any], fields: Mapping[str, Any]) -> dict[str, Any]:
-    return Form.of({"form": {"properties": fields}}).asked(form)
 
 
 SchemaValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped-call]
@@ -284,7 +178,7 @@ class FormValidator:
             return
         yield from self._by_schema.iter_errors(answers)
         for answer, siblings in self.walk(answers) if isinstance(answers, dict) else ():
-            for path, rule, value in _broken_rules(answer, siblings):
+            for path, rule, value in broken_rules(answer, siblings):
                 row = (answer.row.group.name, answer.row.index) if answer.row else ()
                 yield ValidationError(rule, path=[*row, *path], validator=rule, validator_value=value)
 
@@ -336,6 +230,16 @@ def add_computed(filed: dict[str, Any], validator: FormValidator) -> dict[str, A
 
 def _without_nulls(given: Any) -> Any:
     return {name: each for name, each in given.items() if each is not None} if isinstance(given, dict) else given
+
+
+def require_row_ids(form: object, stored: Mapping[str, Any], validator: FormValidator) -> None:
+    """Refuse a corrected row without an id, unless it is surely new. Otherwise its position might give it the id, and
+    so the documents, of another row."""
+    for group in validator.form.groups:
+        given = form.get(group.name) if isinstance(form, dict) else None
+        ids = [row.get("id") if isinstance(row, dict) else "" for row in given] if isinstance(given, list) else []
+        if None in ids and any(row.id not in ids for row in validator.form.rows(group.name, stored)):
+            raise InvalidInput([field_error(f"/form/{group.name}/{ids.index(None)}/id", "required", True)])
 
 
 def require_valid(form: object, validator: FormValidator) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from services.cases import validation
+from contracts.questions import Condition, Form
 
 MAX_PARTS = 10
 
@@ -37,12 +37,12 @@ class Part:
 
     def is_asked(self, form: Mapping[str, Any]) -> bool:
         """Return whether the part is filed with these answers of the joint form."""
-        return validation.is_asked({"x-show-if": self.only_if}, form)
+        return Condition(self.only_if).is_met(form)
 
     def form_of(self, form: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, Any]:
         """Return the part's form, made from the joint form. Answers are left out if `schema` does not ask for them."""
         answers = {name: form[joint] for name, joint in self.fields.items() if joint in form} | dict(self.fixed)
-        return validation.asked_answers(answers, schema["properties"])
+        return Form.of({"form": schema}).asked(answers)
 
 
 def parts_of(description: Mapping[str, Any]) -> list[Part]:

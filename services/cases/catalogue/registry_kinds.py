@@ -3,15 +3,14 @@ issued."""
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
+from services.cases.answer_rules import DOCUMENT, NOT_AFTER, standalone
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, Kind, all_kinds
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import stated_in
 
 _KEY: Final = {"type": "string", "maxLength": 500}
-_OF_FORM: Final = ("x-show-if", "x-document", "x-not-after")
-"""Rules of a form's field that refer to other fields. An answer may not have those."""
 
 
 def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
@@ -19,7 +18,8 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
     if document_kind in all_kinds():
         return all_kinds()[document_kind]
     issuer = catalogue.issuer_of(document_kind)
-    fields = {name: _alone(field) for name, field in stated_in(issuer.description).items()} if issuer else {}
+    stated = stated_in(issuer.description) if issuer else {}
+    fields = {name: standalone(field, DOCUMENT, NOT_AFTER) for name, field in stated.items()}
     if not fields:
         return None
     # the library of another city finds a certificate by some of what it says, and always by the ID number
@@ -30,7 +30,3 @@ def results_in(catalogue: Catalogue) -> list[str]:
     """Return the codes of all results that a register may have."""
     codes = (item.description.get("result", {}).get("code") for item in catalogue.all())
     return sorted({code for code in codes if code and code not in all_kinds() and kind_of(catalogue, code)})
-
-
-def _alone(field: dict[str, Any]) -> dict[str, Any]:
-    return {word: value for word, value in field.items() if word not in _OF_FORM}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from contracts.typed_forms import asks_for_phone
+from contracts.questions import kind_of
 
 NUMBER: Final = "x-number"
 """The keyword of a field that the platform fills with the next number. Its value says how numbers look."""
@@ -17,20 +17,20 @@ PUBLIC: Final = "x-public"
 """The keyword of a field that everybody sees who verifies a result."""
 VALID_UNTIL: Final = "valid_until"
 """The granted field with the last day of a result. It is no part of the content, because that day may change."""
-_NO_NAME: Final = frozenset(("enum", "const", "format"))
 
 Fields = dict[str, dict[str, Any]]
 
 
 def granted_in(description: Mapping[str, Any]) -> Fields:
     """Return the fields that are filled in when a case is approved, each with its JSON Schema."""
-    fields: Fields = description.get("result", {}).get("granted", {}).get("properties", {})
-    return fields
+    granted = description.get("result", {}).get("granted", {})
+    fields: Fields = granted.get("properties", {})
+    return {name: fields[name] for name in granted.get("x-order", ()) if name in fields} | fields
 
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:
     """Return whether the field takes a text or a number, as opposed to a choice or a date."""
-    return field["type"] != "boolean" and "enum" not in field and field.get("format") != "date"
+    return kind_of(field) not in ("yes-no", "choice", "choices", "list", "date", "day-time", "rows")
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:
@@ -56,9 +56,9 @@ def names_in(description: Mapping[str, Any]) -> Iterator[str]:
     number or with the code of a choice are left out."""
     answers = description.get("form", {}).get("properties", {})
     for name in description.get("result", {}).get("fields", ()):
-        field = answers.get(name, {})
-        is_text = field.get("type") == "string" and _NO_NAME.isdisjoint(field)
-        if is_text and field.get("x-known", "name") == "name" and not asks_for_phone(field):
+        field = answers.get(name)
+        is_text = field and kind_of(field) in ("text", "long-text", "code") and not field.keys() & {"const", "format"}
+        if is_text and field.get("x-known", "name") == "name":
             yield name
 
 

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from contracts.questions.decimals import unit_of
+from contracts.questions.question import DECIMALS
+
 _LANGUAGES: Final = frozenset({"zh-Hans", "zh-Hant", "en"})
 
 _BINDING: Final = ("fee", "legal_basis", "commitment")
@@ -55,7 +58,7 @@ def _without_words(content: Any) -> Any:
         if _is_text(content):
             return None
         # 5 in a draft must not turn from 元 into 万元
-        unit = {"x-unit": content["x-unit"].get("zh-Hans")} if "x-unit" in content else {}
+        unit = {"x-unit": unit_of(content)} if content.get("x-kind") in DECIMALS else {}
         return {name: _without_words(inner) for name, inner in content.items()} | unit
     return [_without_words(inner) for inner in content] if isinstance(content, list) else content
 

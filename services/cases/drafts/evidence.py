@@ -15,7 +15,7 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from services.cases import access_log, validation
+from services.cases import access_log, answer_rules, validation
 from services.cases import store as cases
 from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
 from services.cases.catalogue.model import ServiceItem
@@ -283,7 +283,9 @@ def _fields_of_keys(lookup: RegistryLookup, item: ServiceItem) -> list[str]:
     If one of them is the number of a document, the field that says which kind of document it is follows.
     """
     properties = item.description["form"]["properties"]
-    kinds = [properties[name][validation.DOCUMENT] for name in lookup.keys if validation.DOCUMENT in properties[name]]
+    kinds = [
+        properties[name][answer_rules.DOCUMENT] for name in lookup.keys if answer_rules.DOCUMENT in properties[name]
+    ]
     return [*lookup.keys, *kinds]
 
 

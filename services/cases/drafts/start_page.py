@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 
 from contracts.errors import InvalidInput
-from services.cases import validation
+from services.cases import answer_rules, validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.model import ServiceItem
@@ -79,7 +79,7 @@ def _require_days(item: ServiceItem, names: Sequence[str], answers: Mapping[str,
     may_be_future = {f"/form/{each['field']}" for each in item.description["conditions"] if "months_ago" in each}
     errors = validation.errors_in(days, alone)
     if remaining := [
-        each for each in errors if each["rule"] != validation.NOT_AFTER or each["pointer"] not in may_be_future
+        each for each in errors if each["rule"] != answer_rules.NOT_AFTER or each["pointer"] not in may_be_future
     ]:
         raise InvalidInput(remaining)
     return days

@@ -135,6 +135,8 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     corrected = validation.normalize(
         form | {field: content.fields[differing[field]] for field in chosen}, item.validator
     )
+    if item.validator.computes:
+        corrected = item.form.asked(corrected)
     validation.require_valid(corrected, item.validator)
     ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
     save_corrected(tx, case, corrected)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from services.cases import validation
+from services.cases import answer_rules
 from services.cases.catalogue import document_kinds
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.model import Catalogue
@@ -84,13 +84,9 @@ def form_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] |
     else:
         return None
     names = [name for name in fields if allowed is None or name in allowed]
-    properties = {name: {key: value for key, value in fields[name].items() if key not in _OF_FORM} for name in names}
+    properties = {name: answer_rules.standalone(fields[name], answer_rules.DOCUMENT) for name in names}
     return {"properties": properties, "required": [name for name in required if name in names]}
 
-
-_OF_FORM = (validation.NOT_ASKED, validation.DOCUMENT)
-"""Rules that refer to other fields of the item's form. They are removed, because an answer does not have those
-fields."""
 
 _ANYTHING_SHORT: dict[str, Any] = {
     "type": "object",

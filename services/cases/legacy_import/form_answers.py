@@ -9,6 +9,7 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from chassis.util.spreadsheets.cells import plain_code, word
 from contracts.identity_documents import birth_date, recognized
+from contracts.questions import kind_of
 from services.cases import validation
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
 from services.cases.legacy_import import value_parsers
@@ -56,7 +57,7 @@ def _facts(legacy: LegacyCase) -> Iterator[tuple[str, Any]]:
 
 
 def _is_date(field: Mapping[str, Any], value: object) -> bool:
-    return field.get("format") == "date" and isinstance(value, str)
+    return kind_of(field) == "date" and isinstance(value, str)
 
 
 def _meant(field: Mapping[str, Any], raw: Any) -> Any:
@@ -67,7 +68,7 @@ def _meant(field: Mapping[str, Any], raw: Any) -> Any:
         return day_of(at).isoformat()
     if field.get(MARK) in (PHONE, ID_NUMBER):
         return plain_code(raw)
-    if field.get("type") == "boolean":
+    if kind_of(field) == "yes-no":
         return True if raw.casefold() in _YES else False if raw.casefold() in _NO else raw
     labels: Mapping[str, Mapping[str, str]] = field.get("x-labels", {})
     return next((code for code, names in labels.items() if word(raw) in map(word, names.values())), raw)

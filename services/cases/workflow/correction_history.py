@@ -18,7 +18,8 @@ from contracts.events import (
     DeliveryUndone,
     DocumentsUndone,
 )
-from services.cases.validation import NOT_ASKED, escaped
+from services.cases.answer_rules import NOT_ASKED
+from services.cases.validation import escaped
 from services.cases.workflow.action_context import Missing
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)

@@ -151,6 +151,82 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "欄位的顯示條件成環：{path}",
         "each of these fields is only shown if the next one is: {path}",
     ),
+    "computed-circle": (
+        "这些字段的计算或显示条件成环：{path}",
+        "這些欄位的計算或顯示條件成環：{path}",
+        "each of these fields depends on the next one: {path}",
+    ),
+    "order": (
+        "x-order 要列出每个字段，各一次，不含行的 id",
+        "x-order 要列出每個欄位，各一次，不含行的 id",
+        "x-order must list every field once, except the id of a row",
+    ),
+    "no-rows": (
+        "{field} 是多行问题，不能用在这里；请改用单个问题，例如合计",
+        "{field} 是多行問題，不能用在這裡；請改用單個問題，例如合計",
+        "{field} has rows, which cannot be used here; use a single question, such as a sum",
+    ),
+    "single-answer": (
+        "{field} 可以多选，这里只能用单个答案的问题",
+        "{field} 可以多選，這裡只能用單個答案的問題",
+        "{field} takes several choices; use a question with one answer here",
+    ),
+    "not-in-rows": (
+        "{key} 不能用于多行问题及其材料，请删除",
+        "{key} 不能用於多行問題及其材料，請刪除",
+        "{key} does not work for rows or their documents; remove it",
+    ),
+    "keyword-kind": (
+        "{key} 不适用于 {kind} 类型的问题，请删除或者更改类型",
+        "{key} 不適用於 {kind} 類型的問題，請刪除或者更改類型",
+        "{key} does not apply to a question of the kind {kind}; remove it, or change the kind",
+    ),
+    "kind-needs": (
+        "这个 {kind} 类型的问题需要 {needs}",
+        "這個 {kind} 類型的問題需要 {needs}",
+        "this question of the kind {kind} needs {needs}",
+    ),
+    "empty-range": (
+        "{field} 的下限大于上限",
+        "{field} 的下限大於上限",
+        "the lower limit of {field} is above its upper limit",
+    ),
+    "comparison": (
+        "{field} 必须是另一个数字或日期问题，界限写成 500 或 2027-01-05",
+        "{field} 必須是另一個數字或日期問題，界限寫成 500 或 2027-01-05",
+        "{field} must be another question for a number or a day, with bounds such as 500 or 2027-01-05",
+    ),
+    "period-end": (
+        "结束时间 {field} 必须是另一个同类型的问题",
+        "結束時間 {field} 必須是另一個同類型的問題",
+        "the end, {field}, must be another question of the same kind",
+    ),
+    "operand": (
+        "无法用 {field} 计算；请写数字问题、数字列（如 holders.capital）或者常数",
+        "無法用 {field} 計算；請寫數字問題、數字列（如 holders.capital）或者常數",
+        "cannot compute with {field}; name a number, a column of numbers (as in holders.capital) or a constant",
+    ),
+    "units": (
+        "单位不一致（{units}），请统一单位",
+        "單位不一致（{units}），請統一單位",
+        "the units differ ({units}); use the same one",
+    ),
+    "required-then": (
+        "取决于答案的材料请写 required: false 和 required_then；其他材料只写 required",
+        "取決於答案的材料請寫 required: false 和 required_then；其他材料只寫 required",
+        "a document that depends on answers has required: false and required_then; any other has only required",
+    ),
+    "for-each": ("{field} 不是表单中的多行问题", "{field} 不是表單中的多行問題", "{field} is not a question with rows"),
+    "row-document-code": (
+        "每行一份的材料，代码最多 {most} 个字符，并且所有材料的代码都不能含有 --",
+        "每行一份的材料，代碼最多 {most} 個字元，並且所有材料的代碼都不能含有 --",
+        "the code of a document for each row has at most {most} characters, and no document's code may contain --",
+    ),
+    "part-situations": (
+        "{part} 的材料取决于答案，不能加入一件事",
+        "{part} 的材料取決於答案，不能加入一件事",
+        "{part} has documents that depend on answers, so it cannot be part of a joint item",
+    ),
     "always-required": (
         "按条件显示的字段不能总是必填，请写入 then",
         "按條件顯示的欄位不能總是必填，請寫入 then",
@@ -447,7 +523,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
 }
 
 
-def localize(key: str, **values: Any) -> dict[str, str]:
+def localize(key: str, /, **values: Any) -> dict[str, str]:
     """Return the sentence in every language.
 
     Values that are texts in several languages are inserted in the same language.

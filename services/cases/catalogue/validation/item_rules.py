@@ -14,7 +14,8 @@ from jsonschema.validators import extend
 from chassis.util import yaml_files
 from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES, PICTURES
-from contracts.identity_documents import ID_NUMBER, KINDS
+from contracts.questions import Form, decimals, kind_of
+from contracts.questions.question import DECIMALS
 from services.cases import validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.model import LANGUAGES
@@ -28,9 +29,14 @@ from services.cases.catalogue.result_fields import (
     schema_of_granted,
     stated_in,
 )
-from services.cases.catalogue.validation import fetched_documents, redundant_questions, schema_errors, steps
-from services.cases.catalogue.validation.error_messages import ARROW, localize
-from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
+from services.cases.catalogue.validation import (
+    fetched_documents,
+    question_rules,
+    redundant_questions,
+    schema_errors,
+    steps,
+)
+from services.cases.catalogue.validation.error_messages import localize
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
 LocalizedText = dict[str, str]
@@ -56,7 +62,11 @@ def errors_of(description: Any, valid_parts: set[bytes] | None = None) -> list[I
     form = _hash(*(hashes.get(key) for key in ("form", "layout", "example")))
     if not found:
         of_form = _errors_of_form(description) if "form" in parts and form not in valid_parts else ()
-        found = [ItemError(code, path, text["en"], text) for path, text in (*of_form, *_deeper_errors(description))]
+        try:
+            found = [ItemError(code, path, text["en"], text) for path, text in (*of_form, *_deeper_errors(description))]
+        except SchemaError as error:
+            # the other rules read the form, so it must be a JSON Schema
+            found = [ItemError(code, "$.form", error.message[:500], dict.fromkeys(LANGUAGES, error.message[:500]))]
     if not found:
         valid_parts.update(hashes.values(), [form])
     return sorted(found)
@@ -96,7 +106,6 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
         yield from _errors_of_granted(description) if granted_in(description) else ()
         yield from _errors_of_result(description)
         yield from _errors_of_conditions(description)
-        yield from _errors_of_confirmation(description)
         yield from _errors_of_counting(description)
         yield from _errors_of_persons(description)
         yield from _errors_of_proofs(description)
@@ -107,6 +116,7 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
     if "steps" in description:
         yield from steps.errors_of(description["steps"])
     yield from _errors_of_documents(description)
+    yield from question_rules.errors_of_references(description)
     if description.get("promised_days", 0) > description.get("statutory_days", 3660):
         yield "$.promised_days", localize("over-promised")
 
@@ -118,15 +128,15 @@ def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, Loc
         if document.get("may_be_declared") and not description.get("commitment", {}).get("open"):
             yield f"$.documents[{index}].may_be_declared", localize("declared-closed")
         yield from fetched_documents.errors_of(document, description, f"$.documents[{index}]")
-        for name in sorted({*document.get("keys", {}).values()} - {*description.get("form", {}).get("properties", {})}):
-            yield f"$.documents[{index}].keys", localize("result-field", field=name)
 
 
 def _errors_of_proofs(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     codes = {document["code"] for document in description.get("documents", ())}
-    for name, field in description["form"]["properties"].items():
-        if "x-shown-by" in field and field["x-shown-by"] not in codes:
-            yield f"$.form.properties.{name}.x-shown-by", localize("shown-by", document=field["x-shown-by"])
+    for name, question in Form.of(description).questions.items():
+        cells = {f"{name}.items.properties.{column}": each for column, each in question.columns.items()}
+        for path, each in ({name: question} | cells).items():
+            if (code := each.schema.get("x-shown-by")) is not None and code not in codes:
+                yield f"$.form.properties.{path}.x-shown-by", localize("shown-by", document=code)
 
 
 def _untranslated(value: Any, languages: tuple[str, ...], json_path: str = "$") -> Iterator[tuple[str, LocalizedText]]:
@@ -150,9 +160,6 @@ def _has_text(text: Any) -> bool:
 
 
 def _errors_of_result(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
-    for name in description.get("result", {}).get("fields", ()):
-        if name not in description["form"]["properties"]:
-            yield "$.result.fields", localize("result-field", field=name)
     stated = {*description.get("result", {}).get("fields", ()), *granted_in(description)} - {VALID_UNTIL}
     for name in description.get("result", {}).get("labels", {}).keys() - stated:
         yield "$.result.labels", localize("result-label", field=name)
@@ -181,17 +188,21 @@ def _errors_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, Local
         at = f"{json_path}.properties.{name}"
         if name in description["form"]["properties"]:
             yield at, localize("granted-asked", field=name)
-        if name == VALID_UNTIL and field.get("format") != "date":
+        if name == VALID_UNTIL and kind_of(field) != "date":
             yield at, localize("no-day", field=name)
         if NUMBER in field and (field["type"] != "string" or "enum" in field):
             yield at, localize("granted-number", field=name)
         yield from _errors_of_restrictions(at, name, field, description["form"]["properties"])
-        yield from _errors_of_field(at, name, field, schema)
+    yield from question_rules.errors_of_schema(
+        json_path, description["result"]["granted"], Form.of(description).questions
+    )
 
 
 def _errors_of_restrictions(
     json_path: str, name: str, field: dict[str, Any], answers: dict[str, Any]
 ) -> Iterator[tuple[str, LocalizedText]]:
+    if kind_of(field) == "rows":
+        yield json_path, localize("no-rows", field=name)
     if field.get(UNIQUE) and not is_free_entry(field):
         yield f"{json_path}.{UNIQUE}", localize("granted-unique", field=name)
     if (limit := field.get(AT_MOST)) is None:
@@ -200,109 +211,50 @@ def _errors_of_restrictions(
         yield f"{json_path}.{AT_MOST}", localize("result-field", field=limit)
         return
     for compared, schema in ((name, field), (limit, answers[limit])):
-        if not is_free_entry(schema) or (schema["type"] == "string" and "pattern" not in schema):
+        if kind_of(schema) not in ("number", *DECIMALS) and not (is_free_entry(schema) and "pattern" in schema):
             yield f"{json_path}.{AT_MOST}", localize("granted-limit", field=compared)
+    if len(units := {decimals.unit_of(field), decimals.unit_of(answers[limit])} - {""}) > 1:
+        yield f"{json_path}.{AT_MOST}", localize("units", units=", ".join(sorted(units)))
 
 
 def _errors_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, condition in enumerate(description.get("conditions", ())):
         field = description["form"]["properties"].get(condition.get("field"), {})
-        if "field" in condition and field.get("format") != "date":
+        if "field" in condition and kind_of(field) != "date":
             yield f"$.conditions[{index}].field", localize("no-day", field=condition["field"])
         age = condition.get("age", {})
         if age.get("from", 0) > age.get("to", _OLDEST):
             yield f"$.conditions[{index}].age", localize("age-nobody")
 
 
-def _errors_of_confirmation(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
-    for part, names in description.get("confirmation", {}).items():
-        for name in [*names, *(names.values() if part == "same_as" else ())]:
-            if name not in description["form"]["properties"]:
-                yield f"$.confirmation.{part}", localize("result-field", field=name)
-
-
 def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, each in enumerate(description.get("counts_once", ())):
         for name in each["answers"]:
-            if name not in description["form"]["properties"]:
+            if (question := Form.of(description).question(name)) is None or "-" in name:
                 yield f"$.counts_once[{index}].answers", localize("result-field", field=name)
+            elif question.kind == "rows":
+                yield f"$.counts_once[{index}].answers", localize("no-rows", field=name)
 
 
 def _errors_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
-    """Yield an error wherever `persons` or `named_by` refers to a field or a person that does not exist."""
-    fields, persons = description["form"]["properties"], description.get("persons", {})
+    persons = description.get("persons", {})
     for code, person in persons.items():
-        for part in ("name", "id_number", "birth_date", "sex"):
-            if part in person and person[part] not in fields:
-                yield f"$.persons.{code}.{part}", localize("result-field", field=person[part])
         if person.get("older_than", code) not in persons or person.get("older_than") == code:
             yield f"$.persons.{code}.older_than", localize("nobody", person=person["older_than"])
-    if "named_by" in description and description["named_by"] not in fields:
-        yield "$.named_by", localize("result-field", field=description["named_by"])
 
 
 def _errors_of_form(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     form = description["form"]
+    validator = validation.compile_schema(form)
+    yield from question_rules.errors_of_schema("$.form", form)
     try:
-        validation.require_valid(description["example"], validation.compile_schema(form))
-    except SchemaError as error:
-        yield "$.form", dict.fromkeys(LANGUAGES, error.message[:500])
-        return
+        example = description["example"]
+        validation.require_valid(validation.as_filed(example, validator) if validator.computes else example, validator)
     except InvalidInput as error:
         for detail in error.faults:
             yield "$.example", localize("example", **detail)
     placed = sorted(field for section in description["layout"] for field in section["fields"])
     if placed != sorted(form["properties"]):
         yield "$.layout", localize("layout")
-    conditions = {name: [*field.get("x-show-if", {})] for name, field in form["properties"].items()}
-    if all(other in conditions for others in conditions.values() for other in others) and (
-        cycle := shortest_cycle(conditions)
-    ):
-        yield "$.form", localize("condition-circle", path=ARROW.join([*cycle, cycle[0]]))
     for name, fact in redundant_questions.find_unmarked(description):
         yield f"$.form.properties.{name}", localize("known", fact=fact)
-    for name, field in form["properties"].items():
-        yield from _errors_of_field(f"$.form.properties.{name}", name, field, form)
-
-
-def _has_kind(field: dict[str, Any], form: dict[str, Any]) -> bool:
-    """Return whether the field for the number of an identity document refers correctly to the field for the document's
-    kind.
-
-    A field without such a reference is right, too. Otherwise the choices of the field for the kind must be kinds of
-    identity documents, and the ID card must be one of them.
-    """
-    kinds = set(form["properties"].get(field.get(validation.DOCUMENT), {}).get("enum", ()))
-    return validation.DOCUMENT not in field or (ID_NUMBER in kinds and kinds <= set(KINDS))
-
-
-def _errors_of_field(
-    json_path: str, name: str, field: dict[str, Any], form: dict[str, Any]
-) -> Iterator[tuple[str, LocalizedText]]:
-    if set(field.get("items", field).get("enum", ())) != set(field.get("x-labels", ())):
-        yield json_path, localize("labels")
-    for other, values in field.get("x-show-if", {}).items():
-        read = form["properties"].get(other, {})
-        choices = values if "x-list" in read else read.get("items", read).get("enum", [True, False])
-        if other == name or other not in form["properties"] or not set(values) <= set(choices):
-            yield f"{json_path}.x-show-if", localize("condition", field=other)
-    for other in field.get(validation.NOT_AFTER, ()):
-        if other != validation.TODAY and form["properties"].get(other, {}).get("format") != "date":
-            yield f"{json_path}.{validation.NOT_AFTER}", localize("no-day", field=other)
-    if not _has_kind(field, form):
-        yield f"{json_path}.{validation.DOCUMENT}", localize("no-document", field=field[validation.DOCUMENT])
-    if "x-show-if" in field and name in form["required"]:
-        yield f"{json_path}.x-show-if", localize("always-required")
-    yield from _like_nothing(json_path, name, field, form)
-
-
-def _like_nothing(
-    json_path: str, name: str, field: dict[str, Any], form: dict[str, Any]
-) -> Iterator[tuple[str, LocalizedText]]:
-    """Yield the fields in `x-unlike` that the form does not have."""
-    others = form["properties"].keys() - {name}
-    yield from (
-        (f"{json_path}.x-unlike", localize("result-field", field=other))
-        for other in field.get("x-unlike", ())
-        if other not in others
-    )

@@ -8,8 +8,9 @@ from typing import Any, Final
 
 from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES
+from contracts.questions import Condition, Form, decimals
 from contracts.typed_forms import asks_for_phone
-from services.cases import validation
+from services.cases import answer_rules, validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
@@ -17,9 +18,9 @@ from services.cases.catalogue.validation.graph_cycle_search import shortest_cycl
 
 Description = Mapping[str, Any]
 
-_SAME: Final = ("type", "format", "pattern")
-_MAX_RULES: Final = ("maxLength", "maximum")
-_MIN_RULES: Final = ("minLength", "minimum")
+_SAME: Final = ("type", "format", "pattern", "items", "x-list", "x-decimals", "x-minimum", "x-maximum")
+_MAX_RULES: Final = ("maxLength", "maximum", "maxItems")
+_MIN_RULES: Final = ("minLength", "minimum", "minItems")
 
 
 def errors_of(descriptions: Iterable[Description]) -> Iterator[ItemError]:
@@ -37,6 +38,8 @@ def _errors_of_one(joint: Description, items: Mapping[str, Description]) -> Iter
         item = items.get(part.item)
         if item is None or not item["online"] or "parts" in item:
             found.append(_error(joint, f"$.parts[{index}].item", "part-unknown", part=part.item))
+        elif any(each.depends_on_answers for each in Form.of(item).documents):
+            found.append(_error(joint, f"$.parts[{index}].item", "part-situations", part=part.item))
         else:
             found += _errors_of_mapping(joint, index, part, item)
     found += _errors_of_documents(joint, parts, items)
@@ -66,19 +69,14 @@ def _errors_of_conditions(joint: Description, parts: list[Part]) -> Iterator[Ite
     A condition must name a field with choices. If a part waits for another part, the other part must be filed whenever
     the waiting part is.
     """
-    fields, by_code = joint["form"]["properties"], {part.item: part for part in parts}
+    questions, by_code = Form.of(joint).questions, {part.item: part for part in parts}
     for index, part in enumerate(parts):
         for field, values in part.only_if.items():
-            choices = fields.get(field, {}).get("enum", [True, False] if _is_yes_or_no(fields.get(field)) else [])
-            if not set(values) <= set(choices):
+            if field not in questions or not set(values) <= set(questions[field].choices):
                 yield _error(joint, f"$.parts[{index}].only_if", "condition", field=field)
         for need in part.needs:
             if need in by_code and not _is_within(part.only_if, by_code[need].only_if):
                 yield _error(joint, f"$.parts[{index}].needs", "part-need-open", part=part.item, need=need)
-
-
-def _is_yes_or_no(field: Description | None) -> bool:
-    return field is not None and field.get("type") == "boolean"
 
 
 def _is_within(condition: Mapping[str, list[Any]], other: Mapping[str, list[Any]]) -> bool:
@@ -133,19 +131,27 @@ def _is_answered(joint: Description, part: Part, name: str) -> bool:
     source = part.fields.get(name)
     if source is None or source in joint["form"]["required"]:
         return source is not None
-    shown = joint["form"]["properties"].get(source, {}).get("x-show-if")
-    return bool(part.only_if) and (shown is None or _is_within(part.only_if, shown))
+    shown = Condition.of_field(joint["form"]["properties"].get(source, {}))
+    return bool(part.only_if) and not shown.within and _is_within(part.only_if, shown.one_of)
 
 
 def _other_kind(part: Part, name: str, joint: Description, item: Description) -> str | None:
     """Return the broken rule if a part gets the number of an identity document without the kind of that document."""
     asked, answer = item["form"]["properties"][name], joint["form"]["properties"][part.fields[name]]
-    kind = part.fields.get(asked.get(validation.DOCUMENT, ""))
-    return validation.DOCUMENT if answer.get(validation.DOCUMENT) != kind else None
+    kind = part.fields.get(asked.get(answer_rules.DOCUMENT, ""))
+    return answer_rules.DOCUMENT if answer.get(answer_rules.DOCUMENT) != kind else None
 
 
 def _looser(answer: Description, asked: Description) -> str | None:
     """Return a rule that the part's field has and the joint form's field does not enforce, or None."""
+    if answer.get("x-kind") != asked.get("x-kind"):
+        return "x-kind"
+    if "x-kind" in asked and decimals.unit_of(answer) != decimals.unit_of(asked):
+        return "x-unit"
+    return _looser_keyword(answer, asked)
+
+
+def _looser_keyword(answer: Description, asked: Description) -> str | None:
     for rule in _SAME:
         if rule in asked and answer.get(rule) != asked[rule] and not _is_phone(answer, asked):
             return rule
@@ -182,7 +188,7 @@ def _errors_of_unused(joint: Description, parts: list[Part]) -> Iterator[ItemErr
     fields = joint["form"]["properties"]
     used = {source for part in parts for source in part.fields.values()}
     used |= {field for part in parts for field in part.only_if}
-    used |= {other for field in fields.values() for other in field.get("x-show-if", ())}
+    used |= {other for field in fields.values() for other in Condition.of_field(field).names}
     for name in sorted(set(fields) - used):
         yield _error(joint, f"$.form.properties.{name}", "part-field-unused", field=name)
 

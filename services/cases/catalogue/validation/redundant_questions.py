@@ -11,12 +11,13 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
+from contracts.questions import kind_of
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, PHONE
 
 _ABOUT_APPLICANT: Final = re.compile("申请人|申报人|申领人|办理人|本人")
 """The words with which the title of a section begins if the section is about the applicant."""
 
-_BY_FORMAT: Final[Mapping[str, str]] = {"citizen-id": ID_NUMBER, "identity-document": ID_NUMBER, "email": MAIL}
+_BY_KIND: Final[Mapping[str, str]] = {"id-number": ID_NUMBER, "email": MAIL}
 _BY_TITLE: Final[Mapping[str, re.Pattern[str]]] = {
     NAME: re.compile("(申请人|申报人|申领人|办理人|本人)?(的)?姓名"),
     PHONE: re.compile("(申请人|申报人|申领人|办理人|本人)?(的)?(联系电话|手机号码?|手机|电话|电话号码)"),
@@ -51,4 +52,4 @@ def _asked_fact(field: Mapping[str, Any]) -> str | None:
         return None
     title = field["x-title"].get("zh-Hans", "").strip()
     by_title = (fact for fact, pattern in _BY_TITLE.items() if pattern.fullmatch(title))
-    return _BY_FORMAT.get(field.get("format", "")) or next(by_title, None)
+    return _BY_KIND.get(kind_of(field)) or next(by_title, None)

@@ -20,6 +20,7 @@ _PATTERNS: Final = {
     "^[a-z0-9]": "pattern-code",
     "^[a-z]": "pattern-field",
     "^[1-9]": "pattern-region",
+    "^-?[0-9]": "pattern-amount",
     "^[0-9]+": "pattern-amount",
 }
 """The beginnings of the item schema's patterns, with the message that describes each."""
@@ -35,10 +36,10 @@ _LIMITS: Final = {
     "uniqueItems": "repeated",
     "oneOf": "condition-shape",
 }
-_SUBSCHEMAS: Final = ("if", "then", "else", "not", "allOf", "anyOf", "oneOf")
+_SUBSCHEMAS: Final = ("if", "then", "else", "not", "allOf", "anyOf", "oneOf", "items")
 _STANDARD: Final = frozenset(
     {*Draft202012Validator.VALIDATORS, *_SUBSCHEMAS}
-    | {"$schema", "$id", "$defs", "$comment", "title", "description", "default", "examples"}
+    | {"$schema", "$id", "$defs", "$comment", "title", "description", "default", "examples", "readOnly"}
 )
 
 
@@ -94,7 +95,7 @@ def _unknown(message: str, word: object, known: Iterable[object]) -> dict[str, s
 def find_ineffective(description: Mapping[str, Any], definitions: Mapping[str, Any]) -> Iterator[Violation]:
     """Yield the keywords and formats in an item's forms that nothing reads. JSON Schema itself ignores them.
     `definitions` are those of the item schema."""
-    ours = list(definitions["field"]["properties"])
+    ours = [*definitions["field"]["properties"], "x-order"]
     yield from _ineffective(description.get("form"), ("form",), ours)
     granted = {"properties": granted_in(description)}
     yield from _ineffective(granted, ("result", "granted"), [*ours, *definitions["granted"]["properties"]])

@@ -27,6 +27,7 @@ from services.cases.officials import commands as officials
 from services.cases.results import backfill, granted_fields, number_blind_index, numbering, queries, uniqueness
 from services.cases.results import commands as downloads
 from services.cases.results.rate_limits import ResultKeys
+from tests.support.cases.company_item import company_item
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -84,6 +85,14 @@ def changed(item, **result):
     description = copy.deepcopy(SHIPPED.get(item).description)
     description["result"] |= result
     return Catalogue([*(each for each in SHIPPED.all() if each.code != item), ServiceItem(description)])
+
+
+def test_a_granted_amount_is_computed_from_what_the_officer_enters_and_from_the_answers(cases_database):
+    office = Office(cases_database, Catalogue([*SHIPPED.all(), ServiceItem(company_item(documents=[]))]))
+    number = office.accepted("company")
+    assert office.approval_errors(number, granted={"months": 3, "subsidy": "1"}) == [("/granted/subsidy", "x-computed")]
+    office.act(number, "approve", granted={"months": 3})
+    assert office.read(number)["granted"] == {"months": 3, "subsidy": "4518.75"}
 
 
 def test_the_refunded_sum_is_on_every_form_of_the_result(office):

@@ -6,7 +6,7 @@ import yaml
 
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
-from services.cases import validation
+from services.cases import answer_rules, validation
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import Filter
@@ -124,7 +124,9 @@ def test_dates_must_be_in_order_and_not_in_the_future():
         ("2026-02-30", "2026-03-04", set()),
     ):
         days = {"treated_on": treated, "discharged_on": discharged}
-        errors = [each for each in item.validator.iter_errors(example | days) if each.validator == validation.NOT_AFTER]
+        errors = [
+            each for each in item.validator.iter_errors(example | days) if each.validator == answer_rules.NOT_AFTER
+        ]
         assert {each.path[0] for each in errors} == late
 
 
