@@ -21,6 +21,11 @@ TODAY = "today"
 _ABOUT_OTHER_FIELDS = (NOT_ASKED, "x-show-within", "x-required", "x-computed", "readOnly", "x-until")
 
 
+def has_rules(field: Mapping[str, Any]) -> bool:
+    """Whether `broken_rules` can find anything for this field."""
+    return not field.keys().isdisjoint((*_ABOUT_OTHER_FIELDS, NOT_AFTER, DOCUMENT, "x-kind", "x-list", "items"))
+
+
 def standalone(field: Mapping[str, Any], *also_without: str) -> dict[str, Any]:
     """Return a field without its condition and computation, to validate an answer outside its form."""
     return {key: rule for key, rule in field.items() if key not in (*_ABOUT_OTHER_FIELDS, *also_without)}
@@ -95,7 +100,7 @@ def _broken_by_decimal(field: Mapping[str, Any], given: str) -> tuple[str, Any] 
 
 
 def _is_moment(value: object) -> TypeGuard[str]:
-    return isinstance(value, str) and value in (typed.day(value), typed.day_time(value))
+    return isinstance(value, str) and (is_day(value) or typed.day_time(value) == value)
 
 
 def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:

@@ -20,7 +20,7 @@ from contracts.id_numbers import is_id_number
 from contracts.identity_documents import recognized
 from contracts.questions import MAX_ROWS, Answer, Condition, Form, with_row_ids
 from contracts.telephones import telephone
-from services.cases.answer_rules import broken_rules
+from services.cases.answer_rules import broken_rules, has_rules
 from services.cases.answer_rules import is_day as is_day
 
 MAX_BYTES = 65_536
@@ -143,6 +143,10 @@ class FormValidator:
         return Form.of({"form": self.schema})
 
     @cached_property
+    def _with_rules(self) -> Form:
+        return Form({name: each for name, each in self.form.questions.items() if has_rules(each.schema)})
+
+    @cached_property
     def max_bytes(self) -> int:
         return MAX_BYTES + ROW_BYTES * min(sum(each.max_rows for each in self.form.groups), MAX_ROWS)
 
@@ -168,8 +172,8 @@ class FormValidator:
         ]
 
     def walk(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
-        """Yield each answer with the object that has it: its row, or the form."""
-        for each in self.form.walk({**self._context, **answers}):
+        """Yield each answer that has rules beyond JSON Schema, with its object: its row, or the form."""
+        for each in self._with_rules.walk({**self._context, **answers}):
             yield each, answers[each.row.group.name][each.row.index] if each.row else answers
 
     def iter_errors(self, answers: Any) -> Iterator[ValidationError]:

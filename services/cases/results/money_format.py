@@ -28,6 +28,9 @@ def is_amount(field: Mapping[str, Any]) -> bool:
 def normalized(field: Mapping[str, Any], value: Any) -> Any:
     """Return an amount with two decimals and without leading zeros. Other values are returned unchanged, and so is an
     amount whose field does not accept this form."""
+    if "x-kind" in field:
+        # validation has spelled it already, and its unit may be 万元
+        return value
     plain = typed.amount(value) if isinstance(value, str) and is_amount(field) else None
     if plain is None or not _TO_THE_FEN.fullmatch(plain):
         return value
