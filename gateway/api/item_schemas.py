@@ -39,6 +39,18 @@ class ItemDocument(BaseModel):
     )
     electronic: bool = Field(description="whether an electronic certificate is accepted")
     proofs: list[str]
+    only_if: dict[str, list[Any]] | None = Field(
+        default=None, description="it is asked for only if each of these fields has one of its values"
+    )
+    only_within: dict[str, dict[str, str]] | None = Field(
+        default=None, description="and only if these numbers or days are within `from` and `to`, both inclusive"
+    )
+    for_each: str | None = Field(
+        default=None, description="a repeating group. Each row has this document, under the code `CODE--ROW_ID`"
+    )
+    required_then: bool | None = Field(
+        default=None, description="whether it is required when answers ask for it. `required` is false in that case"
+    )
     may_follow: bool | None = None
     may_be_declared: bool | None = None
     hint: LanguageText | None = None
@@ -85,8 +97,9 @@ class Granted(BaseModel):
     """What the office fills in when it approves. Send it as `granted` with the approval."""
 
     properties: dict[str, Any] = Field(
-        description="each field with its JSON Schema. The platform fills in those with `x-number`"
+        description="each field with its JSON Schema. The platform fills in those with `x-number` or `x-computed`"
     )
+    order: list[str] | None = Field(default=None, alias="x-order", description="the order of the fields")
     required: list[str] | None = None
 
 
@@ -214,7 +227,9 @@ class ItemPerson(BaseModel):
 
 
 class CountedAnswers(BaseModel):
-    answers: list[str] = Field(description="fields of the form whose answers together count only once")
+    answers: list[str] = Field(
+        description="fields of the form whose answers together count only once. `group.column` counts in each row"
+    )
     shared_as: str | None = Field(default=None, description="items with the same word here share these answers")
 
 

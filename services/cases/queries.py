@@ -56,7 +56,7 @@ from services.cases.transaction import Transaction
 from services.cases.undo_entry.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
 from services.cases.workflow import actions as workflow_actions
-from services.cases.workflow import correction_history, one_step_decision_path, roles, states
+from services.cases.workflow import correction_history, one_step_decision_path, requested_rows, roles, states
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.correction_history import Request
@@ -187,7 +187,7 @@ def get_case_file(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
         )
     if "request_correction" in actions and case.asked_at:
-        file["again"] = _requestable_again(tx.session, number, asked, named)
+        file["again"] = _requestable_again(tx.session, number, asked, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:
         # these documents were not provided yet, neither as a file nor at a counter
         file["unseen"] = documents["missing"] + documents["may_follow"]

@@ -65,7 +65,9 @@ class MissingThing(Body):
     `text` describes. At least one of the members is needed."""
 
     document: Code | None = Field(default=None, description="the code of a document of the item")
-    field: Code | None = Field(default=None, description="a field of the item's form")
+    field: Annotated[Text, Field(min_length=1, max_length=128)] | None = Field(
+        default=None, description="a field of the item's form, a repeating group, or one cell: `holders-k3-capital`"
+    )
     text: Annotated[Text, Field(max_length=500)] | None = None
     reason: Literal["unreadable", "incomplete", "expired", "other"] | None = Field(
         default=None,
@@ -226,7 +228,7 @@ class Repeat(BaseModel):
     open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
     number: str
-    answers: list[str] = Field(description="the fields of this case's form that have the same answers there")
+    answers: list[str] = Field(description="the fields or cells of this case's form that have the same answers there")
     department: str = Field(description="the department that handles the other case. It can tell you more")
     region: str
     may_open: bool = Field(description="whether you may see the other case. If not, the members below are null")
@@ -258,7 +260,7 @@ class StillMissing(BaseModel):
     """Something that the applicant still has to add to the case."""
 
     document: str | None = Field(description="the code of a document of the item: upload a file for it")
-    field: str | None = Field(description="a field of the item's form: send the whole form again")
+    field: str | None = Field(description="a field or cell of the form: send the whole form again")
     name: LanguageText | None = Field(description="the name of the document or field")
     text: str | None = Field(description="what staff have written about it")
 

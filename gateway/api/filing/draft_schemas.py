@@ -38,7 +38,10 @@ class DraftBeginning(Body):
 
 
 class DraftSaving(Body):
-    changes: Form = Field(description="field -> its new value as it was typed. Null empties the field")
+    changes: Form = Field(
+        description="field -> its new value as it was typed. Null empties the field. A repeating group takes an"
+        " array, or single changes: `holders-k3-capital` is a cell, and `holders-k3` a row (true adds, null removes)"
+    )
     base: Revision | None = Field(
         default=None,
         description="the revision that you changed. Changes that others have saved since are kept. If both changed the"
@@ -108,7 +111,7 @@ class Draft(ListedDraft):
 
 
 class DraftConflict(BaseModel):
-    field: str
+    field: str = Field(description="the key of a field, a cell or a row")
     stands: Any = Field(description="the value that is saved")
     refused: Any = Field(
         description="the value that you sent and that was not saved. To save it, send it again with the new `base`"
@@ -120,4 +123,6 @@ class SavedDraft(ListedDraft):
     form: dict[str, Any]
     sources: Sources
     conflicts: list[DraftConflict]
-    changed: dict[str, Any] = Field(description="everything that was changed since `base`, by you or others")
+    changed: dict[str, Any] = Field(
+        description="everything that was changed since `base`, by you or others, cell by cell"
+    )

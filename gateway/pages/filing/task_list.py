@@ -11,6 +11,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftView
+from contracts.questions import Form
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
 from gateway.pages.filing.quick_filing import is_confirmable
 from gateway.pages.forms.fields import shown_value
@@ -45,18 +46,18 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
         next=opened.next,
         flash=flash,
         left_over=_left_over(item, found, page),
-        lost=_labels(item, found["newer"]["left_over"], page) if found["newer"] else [],
+        lost=_labels(item, found, found["newer"]["left_over"], page) if found["newer"] else [],
     )
 
 
-def _labels(item: dict[str, Any], names: list[str], page: Page) -> list[str]:
-    properties = item["form"]["properties"]
-    return [page.translate.pick(properties.get(name, {}).get("x-title")) or name for name in names]
+def _labels(item: dict[str, Any], draft: DraftView, names: list[str], page: Page) -> list[str]:
+    titles = {each.key: each.title for each in Form.of(item).walk(draft["form"])}
+    return [page.translate.pick(titles.get(name)) or name for name in names]
 
 
 def _left_over(item: dict[str, Any], draft: DraftView, page: Page) -> list[tuple[str, str]]:
     """Return answers that were typed into an older version of the form, and for which the present version has no field.
     Each has a label: the title of the field with the same name if there still is one, and otherwise the name itself."""
     left: dict[str, Any] = draft["left_over"]
-    labels = _labels(item, list(left), page)
+    labels = _labels(item, draft, list(left), page)
     return [(label, shown_value(value)) for label, value in zip(labels, left.values(), strict=True)]

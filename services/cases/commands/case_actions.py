@@ -40,7 +40,7 @@ from services.cases.second_officer.domain import REOPEN
 from services.cases.second_officer.requirement import end_request, require_second_officer
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
-from services.cases.workflow import action_context, action_details, actions, states
+from services.cases.workflow import action_context, action_details, actions, requested_rows, states
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.permissions import Versions
 from services.cases.workflow.states import COUNTER
@@ -69,6 +69,7 @@ def act_on_case(
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
         return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
+    answers = store.load_form(tx.session, number) if parsed.missing and item.form.groups else {}
     try:
         change = actions.act(
             case,
@@ -79,7 +80,7 @@ def act_on_case(
             details=parsed,
             named=outstanding_requests.load_named_first(tx.session, case) if action == "request_correction" else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
-            procedure=item.procedure,
+            procedure=requested_rows.with_cells(item.procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
         )
@@ -101,6 +102,7 @@ def act_on_case(
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
+    change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))

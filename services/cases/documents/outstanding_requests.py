@@ -74,7 +74,7 @@ def answer_errors(session: Session, number: str, item: ServiceItem, form: object
     answers = form if isinstance(form, dict) else store.load_form(session, number)
     if is_imported:
         named = (*named, *(Missing(field=name) for name in item.list_unanswered(answers)))
-    return errors + empty_fields(named, item.description, answers)
+    return errors + empty_fields(named, item.validator, answers)
 
 
 def _document_errors(session: Session, number: str, lacking: Sequence[str]) -> list[Fault]:

@@ -7,9 +7,13 @@ import hashlib
 import json
 import re
 import unicodedata
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
+
+from contracts.questions import MAX_ROWS, cell_key
+from contracts.questions.decimals import EXACT, number_of
+from contracts.questions.question import DECIMALS
 
 _TEXT_VERSION: Final = 3
 """The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are
@@ -24,8 +28,8 @@ _AROUND_NUMBER: Final = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Counted:
-    """Answers that together count only once. `answers` are the names of their fields. `text` is the same for all
-    spellings of the same answers, and for no others."""
+    """Answers that together count only once. `answers` are the keys of their fields or cells. `text` is the same
+    for all spellings of the same answers, and for no others."""
 
     answers: tuple[str, ...]
     text: str
@@ -34,11 +38,39 @@ class Counted:
 def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
     for each in item.get("counts_once", ()):
-        values = [normalize_answer(form.get(name)) for name in each["answers"]]
-        if any(values):
-            # equal answers to different questions are not the same, unless the items say so
-            what = each.get("shared_as") or "/".join((item["code"], *each["answers"]))
-            yield Counted(tuple(each["answers"]), "\0".join((what, *values)))
+        # equal answers to different questions are not the same, unless the items say so
+        what = each.get("shared_as") or "/".join((item["code"], *each["answers"]))
+        for answers in _by_row(each["answers"], form):
+            values = [_normalize(answer, _field_of(item, key)) for key, answer in answers.items()]
+            if any(values):
+                yield Counted(tuple(answers), "\0".join((what, *values)))
+
+
+def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the answers by their keys: once, or for each row if some names are columns (`invoices.number`)."""
+    columns = {name: name.partition(".")[2] for name in names if "." in name}
+    if not columns:
+        yield {name: form.get(name) for name in names}
+        return
+    group = next(iter(columns)).partition(".")[0]
+    # the form may be a draft, or of a version in which this was no group
+    for row in form[group][:MAX_ROWS] if isinstance(form.get(group), list) else ():
+        if isinstance(row, dict) and any(row.get(column) not in (None, "") for column in columns.values()):
+            cells = {name: (cell_key(group, row.get("id", ""), each), row.get(each)) for name, each in columns.items()}
+            yield dict(cells.get(name, (name, form.get(name))) for name in names)
+
+
+def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:
+    """Look a schema up without building the item's `Form`, since a backfill does this for every case."""
+    name, *cell = key.split("-")
+    field: Mapping[str, Any] = item.get("form", {}).get("properties", {}).get(name, {})
+    return field["items"]["properties"][cell[-1]] if cell else field
+
+
+def _normalize(answer: object, field: Mapping[str, Any]) -> str:
+    if field.get("x-kind") in DECIMALS and (number := number_of(answer)) is not None:
+        return f"{number.normalize(EXACT):f}"
+    return normalize_answer(sorted(answer, key=str) if isinstance(answer, list) else answer)
 
 
 def rule_of(item: Mapping[str, Any]) -> str:

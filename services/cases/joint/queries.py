@@ -9,7 +9,7 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted
-from services.cases import access_log, validation
+from services.cases import access_log
 from services.cases.case_number import is_case_number
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.documents import joint as joint_documents
@@ -247,7 +247,7 @@ def differing_answers(
     question are not compared.
     """
     differences = []
-    for field, described in whole.description["form"]["properties"].items():
+    for field, question in whole.form.questions.items():
         found = {
             part.item: held[part.item].get(own)
             for part in whole.parts
@@ -256,10 +256,9 @@ def differing_answers(
             if source == field and _asks(items[part.item], own, held[part.item])
         }
         if len({str(value) for value in found.values()}) > 1:
-            differences.append({"field": field, "title": described["x-title"], "parts": list(found)})
+            differences.append({"field": field, "title": question.title, "parts": list(found)})
     return differences
 
 
 def _asks(item: ServiceItem, field: str, answers: Mapping[str, Any]) -> bool:
-    properties = item.description["form"]["properties"]
-    return field in properties and validation.is_asked(properties[field], answers)
+    return field in item.form.questions and item.form.questions[field].asked_if.is_met(answers)

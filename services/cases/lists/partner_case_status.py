@@ -47,16 +47,23 @@ def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     if case.status in ENDED:
         return []
     if case.status not in AWAITING:
-        return [_named(item, {"document": code}) for code in outstanding_requests.list_lacking(tx, [case])[case.number]]
+        return [
+            _named(item, {"document": code}, {}) for code in outstanding_requests.list_lacking(tx, [case])[case.number]
+        ]
     correction_requests = requests_in(store.load_history(tx.session, case.number))
     left = outstanding_requests.list_outstanding(tx.session, case.number, correction_requests, with_unsent=True)
     requested = [each.to_dict() for each in correction_requests[-1].named] if correction_requests else []
-    return [_named(item, each) for each in requested if not each.get("document") or each["document"] in left]
+    return [
+        _named(item, each, correction_requests[-1].labels)
+        for each in requested
+        if not each.get("document") or each["document"] in left
+    ]
 
 
-def _named(item: ServiceItem, thing: Mapping[str, Any]) -> dict[str, Any]:
+def _named(item: ServiceItem, thing: Mapping[str, Any], labels: Mapping[str, Any]) -> dict[str, Any]:
     """Return a missing thing with the name of its document or field."""
     documents = {each["code"]: each["name"] for each in item.description["documents"]}
-    field = item.description["form"]["properties"].get(thing.get("field") or "")
-    name = documents.get(thing.get("document") or "") or (field and field["x-title"])
+    document, key = thing.get("document", ""), thing.get("field", "")
+    question = item.form.question(key)
+    name = labels.get(document or key) or documents.get(document.partition("--")[0]) or (question and question.title)
     return {"document": None, "field": None, "text": None, **thing, "name": name or None}

@@ -157,10 +157,10 @@ def missing_names(case: Case, item: Mapping[str, Any], entries: list[Any]) -> li
     # an earlier request may have named other things, so only the last one counts, even if it names nothing
     details = (requests[-1].details or {}) if requests else {}
     requested, reasons = details.get("missing", ()), details.get("reasons", {})
-    documents = {
-        each["code"]: with_reason(each["name"], reasons.get(each["code"])) for each in item.get("documents", ())
-    }
-    fields = {name: field["x-title"] for name, field in item.get("form", {}).get("properties", {}).items()}
+    of_rows = details.get("labels", {})
+    names = {each["code"]: each["name"] for each in item.get("documents", ())} | of_rows
+    documents = {code: with_reason(name, reasons.get(code)) for code, name in names.items()}
+    fields = {name: field["x-title"] for name, field in item.get("form", {}).get("properties", {}).items()} | of_rows
     unsent = set(entries[-1].unsent) if entries and hasattr(entries[-1], "unsent") else set()
     lacking = [each for each in requested if each.get("document") not in unsent]
     named = [documents.get(each.get("document")) or fields.get(each.get("field")) for each in lacking]

@@ -106,6 +106,8 @@ def _ask_again(
     event = CaseProvisionallyAccepted if is_provisional else CorrectionRequested
     case_event = case.event(event, until=until.isoformat())
     details = {"until": until.isoformat(), "missing": [each.to_dict() for each in missing]}
+    if labels := (request_entry.details or {}).get("labels"):
+        details["labels"] = labels
     store.save_change(tx.session, Change(moved, (case_event,), actor, details, case), request_entry.note)
     return moved
 

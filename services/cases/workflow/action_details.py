@@ -17,6 +17,8 @@ from services.cases.workflow.states import PAPER_FORMS
 MAX_MISSING: Final = 50
 MAX_TEXT: Final = 500
 MAX_CODE: Final = 64
+MAX_FIELD: Final = 128
+"""The key of a cell has two names and an id."""
 MAX_COPIES: Final = 99
 MAX_VENUE: Final = 200
 
@@ -108,7 +110,7 @@ def _one_missing(raw: Any, pointer: str) -> Missing:
     reason = raw.get("reason")
     if reason is not None and reason not in WORDS:
         raise InvalidInput([validation.field_error(f"{pointer}/reason", "enum", list(WORDS))])
-    limits = {"document": MAX_CODE, "field": MAX_CODE, "text": MAX_TEXT}
+    limits = {"document": MAX_CODE, "field": MAX_FIELD, "text": MAX_TEXT}
     named = {name: validation.require_text(raw.get(name), f"{pointer}/{name}", limits[name]) for name in _NAMED}
     if not any(named.values()):
         raise InvalidInput([validation.field_error(pointer, "required", True)])

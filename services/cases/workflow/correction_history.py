@@ -6,7 +6,7 @@ Staff request corrections, and documents that may follow later.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
@@ -18,8 +18,7 @@ from contracts.events import (
     DeliveryUndone,
     DocumentsUndone,
 )
-from services.cases.answer_rules import NOT_ASKED
-from services.cases.validation import escaped
+from services.cases.validation import FormValidator
 from services.cases.workflow.action_context import Missing
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
@@ -35,6 +34,8 @@ class Request:
     event: str
     at: datetime
     named: tuple[Missing, ...]
+    labels: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The names of the cells and documents of rows among them."""
 
     @property
     def documents(self) -> list[str]:
@@ -43,7 +44,11 @@ class Request:
 
 def requests_in(history: Sequence[Any]) -> list[Request]:
     """Return the requests in the rows of a case's history, the oldest first."""
-    return [Request(row.event, row.at, _named(row)) for row in history if row.event in REQUESTS]
+    return [
+        Request(row.event, row.at, _named(row), (row.details or {}).get("labels", {}))
+        for row in history
+        if row.event in REQUESTS
+    ]
 
 
 def _named(row: Any) -> tuple[Missing, ...]:
@@ -85,15 +90,16 @@ def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
     return named
 
 
-def empty_fields(named: Sequence[Missing], item: Mapping[str, Any], form: Mapping[str, Any]) -> list[Fault]:
-    """Return an error for each requested field that is still empty.
+def empty_fields(named: Sequence[Missing], validator: FormValidator, form: dict[str, Any]) -> list[Fault]:
+    """Return an error for each requested field or cell that is still empty.
 
-    Fields with a condition are left out, because other answers decide whether they are asked at all.
+    The form's own rules decide about questions with a condition, computed values, and how many rows there are. So
+    removing a row satisfies a request for it.
     """
-    properties = item["form"]["properties"]
-    requested = dict.fromkeys(each.field for each in named if each.field)
+    requested = {each.field for each in named}
     return [
-        Fault(pointer=f"/form/{escaped(name)}", rule="required", value=True)
-        for name in requested
-        if name in properties and NOT_ASKED not in properties[name] and name not in form
+        Fault(pointer=f"/form{each.pointer}", rule="required", value=True)
+        for each, given in (() if validator.too_long(form) else validator.walk(form))
+        if each.key in requested and each.is_asked and each.question.name not in given
+        if not (each.question.asked_if or each.question.computed or each.question.columns)
     ]

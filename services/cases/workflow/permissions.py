@@ -125,6 +125,9 @@ def require_nothing_new(case: Case, requested: Sequence[Missing], named: Sequenc
     if case.asked_at is None:
         return
     known = {_thing(each) for each in named}
+    # a group includes its cells
+    groups = tuple(f"{each.field}-" for each in named if each.field)
+    known |= {(None, each.field, None) for each in requested if (each.field or "").startswith(groups)}
     if not requested or any(_thing(each) not in known for each in requested):
         raise CorrectionAlreadyRequested(case.number)
 
