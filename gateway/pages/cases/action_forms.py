@@ -261,17 +261,24 @@ def requested_documents(file: CaseFile) -> list[str]:
     return [each["document"] for each in _missing(file) if "document" in each]
 
 
-def _missing(file: CaseFile) -> list[dict[str, str]]:
+def _missing(file: CaseFile) -> list[dict[str, Any]]:
     if file["case"]["answer_by"] is None:
         return []
     return _things_in(_last_request(file))
 
 
-def _things_in(entry: HistoryEntry | None) -> list[dict[str, str]]:
+def _things_in(entry: HistoryEntry | None) -> list[dict[str, Any]]:
     """Return the things that an entry of the history asks for, each with the reason that staff have chosen."""
     details = (entry.get("details") if entry else None) or {}
-    reasons = details.get("reasons", {})
-    return [each | {"reason": reasons.get(each.get("document"), "")} for each in details.get("missing", [])]
+    reasons, labels = details.get("reasons", {}), details.get("labels", {})
+    return [
+        each
+        | {
+            "reason": reasons.get(each.get("document"), ""),
+            "label": labels.get(each.get("document") or each.get("field")),
+        }
+        for each in details.get("missing", [])
+    ]
 
 
 def request_note(file: CaseFile) -> str | None:
@@ -406,13 +413,14 @@ def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -
     return f"{name} ({form}) {copies}".rstrip()
 
 
-def _thing(missing: dict[str, str], item: dict[str, Any], translate: Catalogue) -> str:
+def _thing(missing: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> str:
     names = {each["code"]: translate.pick(each["name"]) for each in item.get("documents", ())}
     fields = item.get("form", {}).get("properties", {})
     field = missing.get("field", "")
     named = names.get(missing.get("document", "")) or (
         translate.pick(fields[field]["x-title"]) if field in fields else ""
     )
+    named = translate.pick(missing.get("label")) or named
     if named and missing.get("reason") not in (None, "", OTHER):
         # the officer's own words are on this page, too, so "something else" needs no mention
         named = with_reason({translate.language: named}, missing["reason"])[translate.language]

@@ -17,6 +17,7 @@ from typing import Any, Final
 
 from contracts.errors import InvalidInput
 from contracts.questions import Form, Question
+from contracts.questions.decimals import unit_of
 
 MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""
@@ -284,7 +285,9 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
 def fits(value: Any, question: Question | None, before: Question | None) -> bool:
     """Return whether a field can show the answer to the question `before`: it has the right type and unit, and is among
     the choices if there are any. Other errors are reported when the form is filed."""
-    if question is None or question.computed or question.columns or _unit_of(question) != _unit_of(before):
+    if question is None or question.computed or question.columns:
+        return False
+    if before and unit_of(question.schema) != unit_of(before.schema):
         return False
     if question.kind == "choices" and value is not None:
         return isinstance(value, list) and all(each in question.choices for each in value)
@@ -294,8 +297,3 @@ def fits(value: Any, question: Question | None, before: Question | None) -> bool
     kinds: dict[str, Any] = {"string": str, "integer": int | str, "number": int | float | str, "boolean": bool}
     kind = kinds.get(schema["type"], object)
     return "enum" not in schema and isinstance(value, kind) and (kind is bool or not isinstance(value, bool))
-
-
-def _unit_of(question: Question | None) -> str:
-    """An amount without a unit is in 元."""
-    return str((question.schema if question else {}).get("x-unit", {}).get("zh-Hans", "元"))
