@@ -1,0 +1,114 @@
+"""What the previous release cannot handle is published only after `onehall upgrade finish`."""
+
+import uuid
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from cli.common import process_status, unfinished_upgrade
+from cli.common.process_status import ProcessStatus
+from contracts.release import VERSION
+from services.cases.catalogue import publishing, yaml_loader
+from services.cases.catalogue.source.checks import check_files
+from services.cases.partners import store as partners
+from services.cases.partners.domain import FilingAgreement
+from tests.support.factories.encryption_keys import KEY
+from tests.support.servers.command_line import call_command
+
+ROWS = "asks: {家庭: {members: {title: 成员, rows: {name: 成员姓名}}}}"
+NEW_FEATURES = [
+    ROWS,
+    "asks: {用途: {uses: {title: 用途, choices: [屋面, 电梯], several: true}}}",
+    "asks: {用途: {people: {title: 民族, list: ethnic-groups}}}",
+    "asks: {用途: {term: {title: 期限, kind: period}}}",
+    "asks: {用途: {card: {title: 卡号, kind: bank-card}}}",
+    "asks: {用途: {area: {title: 面积, kind: number}, plan: {title: 方案, if: {area: {from: 500}}}}}",
+    "asks: {用途: {area: {title: 面积, kind: number}}}\ndocuments: {plan: {name: 方案, if: {area: {from: 500}}}}",
+    "result: {name: 决定书, asks: {months: {title: 月数, kind: number}, paid: {title: 金额, product: [months, 50]}}}",
+    "steps: [初审, {name: 公示, min_days: 5}]",
+    "steps: [初审, {name: 复审, another_officer: true}]",
+]
+SITUATION = (
+    "asks: {情形: {why: {title: 情形, choices: [新办, 补办]}}}\ndocuments: {notice: {name: 声明, if: {why: 补办}}}"
+)
+CURRENT = ProcessStatus("cases", {"process": "cases", "version": VERSION})
+
+
+@pytest.fixture
+def onehall(cases_database, identity_database, monkeypatch):
+    environment = {
+        "ONEHALL_ENVIRONMENT": "local",
+        "ONEHALL_BASE_URL": "http://localhost:8000",
+        "ONEHALL_COOKIE_KEY": KEY,
+        "ONEHALL_CASES_DATABASE_URL": cases_database.url,
+        "ONEHALL_IDENTITY_DATABASE_URL": identity_database.url,
+    }
+    for name, value in environment.items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.setattr(process_status, "poll_all", lambda: [CURRENT])
+    return lambda *arguments: call_command({}, *map(str, arguments))
+
+
+@pytest.fixture
+def unfinished(cases_database):
+    with cases_database.transaction() as session:
+        session.execute(text("UPDATE finished_releases SET version = '0.4.0'"))
+    yield
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM finished_releases WHERE version <> '0.4.0'"))
+        session.execute(text("UPDATE finished_releases SET version = :version"), {"version": VERSION})
+
+
+def write_source(folder, more, code=None):
+    path = folder / f"{code or 's' + uuid.uuid4().hex[:8]}.yaml"
+    head = (
+        f"code: {path.stem}\nname: 认养绿地\ndepartment: parks\nregion: 511602\npromised_days: 9\nstatutory_days: 20\n"
+    )
+    path.write_text(head + more, encoding="utf-8")
+    return path
+
+
+def test_a_new_database_starts_finished(onehall, tmp_path):
+    assert unfinished_upgrade.find() == []
+    assert "finished already" in onehall("upgrade", "finish")[1]
+    assert onehall("catalogue", "publish", write_source(tmp_path, ROWS))[0] == 0
+
+
+def test_new_features_wait_for_the_end_of_the_upgrade(onehall, unfinished, tmp_path):
+    paths = [write_source(tmp_path, each) for each in NEW_FEATURES]
+    for command in ("check", "publish"):
+        status, _, errors = onehall("catalogue", command, *paths)
+        assert (status, errors.count("onehall upgrade finish")) == (2, len(paths)), errors
+    assert onehall("catalogue", "publish", write_source(tmp_path, SITUATION))[0] == 0
+    assert [each.to_line().next for each in unfinished_upgrade.find()] == ["onehall upgrade finish"]
+
+    assert "cannot roll back" in onehall("upgrade", "finish")[1]
+    assert unfinished_upgrade.find() == []
+    assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
+
+
+@pytest.mark.parametrize("status", [{"process": "gateway", "commit": "761f833"}, None], ids=["older", "frozen"])
+def test_one_process_that_may_be_older_prevents_it(onehall, unfinished, monkeypatch, status):
+    monkeypatch.setattr(process_status, "poll_all", lambda: [CURRENT, ProcessStatus("gateway", status)])
+    code, _, errors = onehall("upgrade", "finish")
+    assert (code, ": gateway." in errors) == (2, True)
+    assert unfinished_upgrade.list_unfinished_services() == ["cases"]
+
+
+def test_a_waiting_shipped_item_does_not_hold_back_the_others(cases_database, unfinished, tmp_path):
+    paths = [write_source(tmp_path, each) for each in (ROWS, SITUATION)]
+    descriptions = check_files(paths, yaml_loader.read_shipped()).descriptions
+    with cases_database.transaction() as session:
+        assert publishing.seed(session, descriptions, datetime.now(UTC)).codes == [paths[1].stem]
+
+
+def test_an_item_that_other_systems_use_gets_a_warning_before_it_gains_an_array(onehall, cases_database, tmp_path):
+    onehall("catalogue", "publish", write_source(tmp_path, "", "adoption"))
+    path, now = write_source(tmp_path, ROWS, "adoption"), datetime.now(UTC)
+    assert "array" not in onehall("catalogue", "check", path)[2].replace(str(tmp_path), "")
+    with cases_database.transaction() as session:
+        partners.add(session, FilingAgreement("post", "1", {}, ("adoption",), now + timedelta(days=1)), now)
+        session.execute(text("INSERT INTO system_choices VALUES ('adoption', 'parks-system')"))
+    warned = ["parks-system, post" in onehall("catalogue", each, path)[2] for each in ("check", "publish", "check")]
+    assert warned == [True, True, False]
