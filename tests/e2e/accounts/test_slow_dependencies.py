@@ -103,8 +103,12 @@ class HangingLogin(Login):
 @pytest.fixture
 def login(onehall: Callable[..., str]) -> Iterator[tuple[HangingLogin, str]]:
     login, name = HangingLogin(), f"slow-{secrets.token_hex(4)}"
+    # the commands check the client's credentials at the token endpoint
+    login.released.set()
     onehall("upstream", "add", name, "--issuer", login.issuer, "--set", "client_id=onehall", *LABELS)
     onehall("upstream", "open", name)
+    login.released.clear()
+    login.waiting.clear()
     yield login, name
     onehall("upstream", "remove", name, "--yes")
     login.server.stop()
