@@ -40,6 +40,8 @@ def test_a_rollback_under_load_loses_and_duplicates_nothing(commit):
     with fresh(STATE / f"test-back-to-{commit}", PORT + 120) as platform, ExitStack() as stack:
         platform.up_servers()
         platform.migrate()
+        # only an upgrade that is not finished can be rolled back
+        assert Ledger(platform, {}).query("cases", "DELETE FROM finished_releases RETURNING version")
         run_command(platform.environment, "demo", "seed")
         old, new = released(commit, platform), today(platform)
         processes = Rolling(platform, replicas=1)

@@ -20,7 +20,7 @@ from tests.support.checks.ledger import Ledger
 from tests.support.checks.mails import mails_of
 from tests.support.factories.demo_users import People
 from tests.support.fakes.webhook_endpoint import listening as endpoint_of
-from tests.support.servers.command_line import run_command
+from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
@@ -57,6 +57,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
         stack.enter_context(processes.open())
         for _ in range(REPLICAS):
             processes.start(old, old.programs)
+        monkeypatch.setattr("cli.common.process_status._local_ports", processes.status_ports)
         hook = stack.enter_context(webhook_subscribed(platform, *WEBHOOK, stack.enter_context(endpoint_of(webhook_ca))))
         people = People(platform)
         stack.callback(people.leave)
@@ -71,7 +72,11 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
             assert migration == upgrade_order.MIGRATION
             with load.at(rate):
                 platform.migrate()
-                replace(processes, new, steps, load)
+                replace(processes, new, steps[:-1], load)
+                status, _, errors = call_command(platform.environment, "upgrade", "finish")
+                assert (status, "gateway" in errors) == (2, True), errors
+                replace(processes, new, steps[-1:], load)
+                assert "cannot roll back" in run_command(platform.environment, "upgrade", "finish")
             load.submit_draft(draft)
             load.open_all()
             load.require_no_failures()

@@ -147,6 +147,14 @@ class Rolling:
                 self._balancers[name] = stack.enter_context(balancer)
             yield
 
+    def status_ports(self) -> dict[str, int]:
+        """Return the port of each replica, as service discovery would."""
+        return {
+            f"{name}-{number}": replica.port
+            for name, replicas in self._replicas.items()
+            for number, replica in enumerate(replicas, 1)
+        }
+
     def start(self, release: Release, names: Collection[str]) -> None:
         """Start one more replica of each, and return when all of them work."""
         new = {name: self._launch(release, name) for name in names}
