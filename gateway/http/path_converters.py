@@ -3,7 +3,7 @@ accepts."""
 
 from __future__ import annotations
 
-from starlette.convertors import Convertor, register_url_convertor
+from starlette.convertors import Convertor, StringConvertor, register_url_convertor
 
 from contracts.typed import case_number
 
@@ -41,6 +41,13 @@ class IdConvertor(Convertor[int]):
         return str(value)
 
 
+class KeyConvertor(StringConvertor):
+    """Accepts the key of a question, a row or a cell. Unlike a code, it may have underscores."""
+
+    regex = "[A-Za-z0-9][A-Za-z0-9_-]{0,159}"
+
+
 def register() -> None:
     register_url_convertor("code", CodeConvertor())
     register_url_convertor("id", IdConvertor())
+    register_url_convertor("key", KeyConvertor())

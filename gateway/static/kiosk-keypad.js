@@ -8,7 +8,7 @@
   const fields = [...document.querySelectorAll("[data-keys]")];
   let field;
 
-  const plain = (text) => text.replace(/[^0-9a-z]/gi, "");
+  const plain = (text) => text.replace(field.dataset.keys === "decimal" ? /[^0-9.]/g : /[^0-9a-z]/gi, "");
 
   const grouped = (text, { groups, between }) => {
     if (!groups) return text;
@@ -18,7 +18,8 @@
       parts.push(text.slice(at, at + Number(size)));
       at += Number(size);
     });
-    return [...parts, text.slice(at)].filter((part) => part).join(between);
+    return [...parts, text.slice(at)].filter((part) => part)
+      .map((part, index) => (index ? (between[index - 1] ?? between) : "") + part).join("");
   };
 
   const write = (text) => {
@@ -38,6 +39,7 @@
     const text = plain(field.value);
     if (key === "clear") write("");
     else if (key === "delete") write(text.slice(0, -1));
+    else if (key === ".") write(text.includes(".") ? text : `${text || "0"}.`);
     else if (!isFull(field)) {
       write(text + key);
       const next = fields[fields.indexOf(field) + 1];

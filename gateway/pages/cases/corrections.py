@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from types import MappingProxyType
+from typing import Final
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
@@ -28,13 +29,18 @@ from gateway.pages.documents.attachments import (
     split_document_errors,
     url_after_upload,
 )
+from gateway.pages.forms.rows import page_of_row, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.whole_form import passed_on, posted_over
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/cases")
+
+FROM_ROW: Final = "_from_row"
+"""The name of the hidden field with which the page of a row names its row. Posting it does not send the correction."""
 
 
 @router.get("/{number:code}/correct")
@@ -43,16 +49,25 @@ async def show_correction(page: ThisPage, number: str) -> Response:
     if _answer_action(file) is None:
         return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
     form = FilledForm.filled(file["item"], file["case"]["form"], page.translate)
+    if form.has_rows and page.unsent and page.unsent.typed and page.unsent.sent_to == page.request.url.path:
+        # form recovery fills in fields, and rows have none on this page
+        form = corrected_form(page, file, FormData([*page.unsent.typed]))
     return await correction_page(page, file, form)
+
+
+def corrected_form(page: Page, file: CaseFile, posted: FormData) -> FilledForm:
+    return posted_over(file["item"], file["case"]["form"], posted, page.translate)
 
 
 @router.post("/{number:code}/correct")
 async def correct_case(page: ThisPage, number: str) -> Response:
     posted = await save_uploads(page, lambda _: {"number": number})
     file = await page.call(cases.get_case_file, number)
-    form, seen = FilledForm.posted(file["item"], posted, page.translate), action_forms.seen_in(posted)
+    form, seen = corrected_form(page, file, posted), action_forms.seen_in(posted)
     if are_refused(page):
         return await correction_page(page, file, form, 422, seen=seen)
+    if row := pressed_row(posted, file["item"]) or pressed_row(posted, file["item"], FROM_ROW):
+        return _row_page(page, file, form, posted, row) or await _show_again(page, file, posted)
     if more := form.newly_asked(posted):
         return await correction_page(page, file, more, seen=seen)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
@@ -70,6 +85,23 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         file = await page.call(cases.get_case_file, number)
         return await _show_changed(page, file, form, posted)
     return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
+
+
+def _row_page(page: Page, file: CaseFile, form: FilledForm, posted: FormData, row: str) -> Response | None:
+    """Respond with the page of a row if it was just opened, or if its answers have led to more questions."""
+    part = page_of_row(form, file["item"], row).without_gaps()
+    shown = part.newly_asked(posted) if FROM_ROW in posted else part
+    if not (shown and shown.sections and _answer_action(file)):
+        return None
+    return page.render(
+        "cases/correct_row.html",
+        case=file["case"],
+        item=file["item"],
+        form=shown.for_browser(None),
+        hidden=[*passed_on(posted, form, FROM_ROW), (FROM_ROW, row)],
+        note=action_forms.request_note(file),
+        missing=action_forms.missing_of(file, page.translate),
+    )
 
 
 @router.post("/{number:code}/correct/documents/{document:code}")
@@ -133,7 +165,7 @@ def _answer_action(file: CaseFile) -> str | None:
 
 async def _show_again(page: Page, file: CaseFile, posted: FormData) -> Response:
     """Show the page of the correction with the answers that were on it."""
-    form = FilledForm.posted(file["item"], posted, page.translate)
+    form = corrected_form(page, file, posted)
     if _answer_action(file) is None:
         return await show_over(page, file, form)
     return await correction_page(page, file, form, seen=action_forms.seen_in(posted))
@@ -199,7 +231,7 @@ async def correction_page(
         status=status,
         case=file["case"],
         item=file["item"],
-        form=form,
+        form=with_lists(form, file["item"], masked=page.channel is KIOSK_CHANNEL),
         note=action_forms.request_note(file),
         missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),

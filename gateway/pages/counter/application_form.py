@@ -10,6 +10,7 @@ from __future__ import annotations
 import logging
 import uuid
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from types import MappingProxyType
@@ -29,6 +30,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
+from contracts.questions import Form
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -46,12 +48,13 @@ from gateway.pages.documents.declarations import declarable
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.costs import costs_in
-from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, open_draft
-from gateway.pages.filing.questions import changes_in
+from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, open_draft, url_after_row_button
 from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import Field
+from gateway.pages.forms.rows import changes_in, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.whole_form import posted_over
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
@@ -114,11 +117,10 @@ async def show_form(page: ThisPage, draft: str) -> Response:
 async def file_form(page: ThisPage, draft: str) -> Response:
     posted = await save_uploads(page, lambda _: {"draft": draft})
     item = await item_of(page, draft, posted)
-    form, ticks, wish = FilledForm.posted(item, posted, page.translate), _ticks_in(posted), text_in(posted, "wish")
-    if wish == SCAN:
-        changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
-        await save_draft(page, draft, item["code"], changes, posted)
-        return RedirectResponse(f"{draft_url(page, draft)}/documents", 303)
+    ticks, wish = _ticks_in(posted), text_in(posted, "wish")
+    if (row := pressed_row(posted, item)) or wish == SCAN:
+        return await _save_and_leave(page, draft, item, posted, row)
+    form = posted_over(item, await _saved_rows(page, draft, item), posted, page.translate)
     more = form.newly_asked(posted)
     if more or wish not in (SUBMIT, ACCEPT):
         # somebody has pressed Enter in a field, or an answer has made another question necessary
@@ -139,6 +141,25 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     if wish == ACCEPT:
         await _accept(page, clerk, case)
     return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
+
+
+async def _save_and_leave(page: Page, draft: str, item: dict[str, Any], posted: FormData, row: str) -> Response:
+    """Save the form, and go where the button of a `row` leads, or else to the page for uploading files."""
+    try:
+        await _save(page, draft, item, posted)
+    except DraftChanged as error:
+        if isinstance(error, AnsweredTwice):
+            return await _show_changed(page, draft, _ticks_in(posted), error)
+    url = draft_url(page, draft)
+    return RedirectResponse(url_after_row_button(url, "form", row, posted) if row else f"{url}/documents", 303)
+
+
+async def _saved_rows(page: Page, draft: str, item: dict[str, Any]) -> dict[str, Any]:
+    if Form.of(item).groups:
+        # the draft is gone if the button was pressed twice
+        with suppress(NotFound):
+            return (await open_draft(page, draft)).draft["form"]
+    return {}
 
 
 async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChanged) -> Response:
@@ -228,7 +249,7 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
     Raise `DraftChanged` if the citizen has changed an answer elsewhere that the clerk has not seen, and `AnsweredTwice`
     if the clerk has typed another one.
     """
-    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
+    changes = changes_in(posted, item)
     try:
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:
@@ -261,6 +282,9 @@ async def _submit(
         options["seen"] = ticks.seen
     if revision is not None:
         options["revision"] = revision
+    if Form.of(item).groups:
+        # only the draft has the rows, so a second press could not send the same form again
+        return await page.call(cases.submit_draft, draft, is_whole=False, **options)
     return await page.call(cases.submit_case, item["code"], form.content, draft, item.get("version"), **options)
 
 
@@ -310,7 +334,7 @@ def _page(
         status=status,
         headers=WITH_CAMERA,
         item=item,
-        form=_brief(form.for_browser(None)),
+        form=_brief(with_lists(form.for_browser(None), item)),
         draft=opened.draft,
         url=opened.address,
         documents=documents,

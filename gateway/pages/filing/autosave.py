@@ -13,6 +13,7 @@ from chassis.domain.case_responses import SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.fields import as_posted
+from gateway.pages.forms.rows import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_prefilled
@@ -44,15 +45,16 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
         return _refuse_script(page, "unsent.signed-out", 401)
     posted = await page.form()
     item = await item_of(page, draft, posted)
-    form = FilledForm.posted(item, posted, page.translate, is_whole=False)
-    names = [str(name) for name in posted.getlist("changed")[:MAX_FIELDS]]
-    changes = {name: form.content.get(name) for name in names if name in item["form"]["properties"]}
+    changes = changes_in(posted, item, posted.getlist("changed")[:MAX_FIELDS])
     try:
         saved = await _save(page, draft, item["code"], changes, posted)
     except TooManyDrafts:
         return _refuse_script(page, "draft.too-many", 409)
     except NotFound:
         return _refuse_script(page, "draft.gone-detail", 404)
+    form = FilledForm.filled(item, saved["form"], page.translate)
+    if {key for key in changes if row_of(key)} - {field.name for part in form.sections for field in part.fields}:
+        return JSONResponse({"said": page.translate("rows.gone"), "page": None}, 409)
     payload = _autosave_payload(page, form, saved, changes) | await _hindrances(page, draft, item, changes)
     return JSONResponse(payload)
 

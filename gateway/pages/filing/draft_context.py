@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Final
 
+from starlette.datastructures import FormData
+
 from chassis.domain.case_responses import DraftFile, DraftView
 from contracts.errors import Fault, ItemNotOnline, NotFound
+from contracts.questions import Form
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.forms.fields import Field, shown_value
+from gateway.pages.forms.rows import REMOVE, group_of, is_row, page_of_row, with_changes
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import source_of
@@ -37,6 +41,10 @@ next."""
 ALL: Final = "all"
 """Used in a URL in place of a group's number, for the page with all questions of the form. Clerks open this page to
 type what a citizen says."""
+
+ORIGIN: Final = "from"
+"""The query parameter of a row's page that says to which page of the draft it leads back."""
+_ORIGINS: Final = ("check", "form", f"questions/{ALL}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +84,9 @@ class DraftContext:
 
     def form_with(self, errors: list[Fault], typed: dict[str, Any] | None = None) -> FilledForm:
         """Return the form with what is wrong with its answers. `typed` has answers that replace saved ones."""
-        translate, answers = self.page.translate, self.draft["form"] | (typed or {})
+        # a row whose removal was refused is still there
+        typed = {key: value for key, value in (typed or {}).items() if key.count("-") != 1}
+        translate, answers = self.page.translate, with_changes(self.item, self.draft["form"], typed)
         form = FilledForm.filled(self.item, answers, translate).with_errors(
             errors, document_names(self.item, translate)
         )
@@ -139,8 +149,26 @@ class DraftContext:
 
     def question_at(self, name: str) -> str:
         """Return the URL of a kiosk's page for a question. In the field's name, underscores become hyphens. Names of
-        fields have no hyphens, so this can be reversed."""
-        return f"{self.address}/questions/{name.replace('_', '-')}"
+        fields have no hyphens, so this can be reversed. The key of a cell stays as it is."""
+        return f"{self.address}/questions/{name if '-' in name else name.replace('_', '-')}"
+
+    def list_of(self, row: str) -> str:
+        """Return the URL of the list from which the page of a row was opened."""
+        origin, group = self.page.request.query_params.get(ORIGIN), group_of(row)
+        if origin in _ORIGINS:
+            return f"{self.address}/{origin}#{group}"
+        number = next(number for number, part in enumerate(self.item["layout"], 1) if group in part["fields"])
+        return f"{self.address}/questions/{ALL if self.is_on_one_page else number}#{group}"
+
+    def page_of(self, group: str, form: FilledForm) -> FilledForm:
+        """Return the part of a form that is on one page. `group` is a section's number, `ALL`, or the key of a row.
+        Raise `NotFound` for anything else."""
+        if "-" in group and is_row(Form.of(self.item), group):
+            return page_of_row(form, self.item, group)
+        numbers = [number for number in range(1, len(form.sections) + 1) if group in (ALL, str(number))]
+        if not numbers:
+            raise NotFound("questions", group)
+        return form.page_of(numbers)
 
     @cached_property
     def groups(self) -> dict[int, Task]:
@@ -202,15 +230,15 @@ def draft_url(page: Page, draft: str) -> str:
     return f"{page.channel.base}/drafts/{draft}"
 
 
-def numbers_of(group: str, form: FilledForm) -> Collection[int]:
-    """Return the numbers of the form's sections that are on the page of a group. Raise `NotFound` if the form has no
-    such group."""
-    numbers = range(1, len(form.sections) + 1)
-    if group == ALL:
-        return numbers
-    if not (group.isascii() and group.isdecimal() and len(group) < 4 and int(group) in numbers):
-        raise NotFound("questions", group)
-    return (int(group),)
+def url_after_row_button(draft_path: str, origin: str, row: str, posted: FormData) -> str:
+    """Return where the button of a row leads. `origin` is the path of the list's page below that of the draft."""
+    if REMOVE in posted:
+        return f"{draft_path}/{origin}#{group_of(row)}"
+    return f"{draft_path}/questions/{row}{origin_query(origin)}"
+
+
+def origin_query(origin: str | None) -> str:
+    return f"?{ORIGIN}={origin}" if origin in _ORIGINS else ""
 
 
 def _state_of(fields: Iterable[Field]) -> str:

@@ -1,5 +1,4 @@
-"""The page with one group of questions, or with all questions of a short form. It has a single button, which saves
-them."""
+"""The page with one group of questions, with all questions of a short form, or with those of one row."""
 
 from __future__ import annotations
 
@@ -14,9 +13,19 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import DraftFile, SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
-from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, numbers_of, open_draft
-from gateway.pages.forms.schema_form import ASKED, FilledForm
+from gateway.pages.filing.draft_context import (
+    ALL,
+    ORIGIN,
+    DraftContext,
+    draft_url,
+    open_draft,
+    origin_query,
+    url_after_row_button,
+)
+from gateway.pages.forms.rows import changes_in, pressed_row, with_changes, with_lists
+from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import begin_prefilled
+from gateway.web.edit_conflicts import show_unsaved
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/drafts")
@@ -35,12 +44,12 @@ AUTOCOMPLETE: Final = {
 field."""
 
 
-@router.get("/{draft:code}/questions/{group:code}")
+@router.get("/{draft:code}/questions/{group:key}")
 async def show_questions(page: ThisPage, draft: str, group: str) -> Response:
     opened = await open_draft(page, draft)
-    form = opened.shown_form.page_of(numbers_of(group, opened.form))
+    form = opened.page_of(group, opened.shown_form)
     if not form.sections:
-        return RedirectResponse(opened.address, 303)
+        return RedirectResponse(opened.list_of(group) if "-" in group else opened.address, 303)
     # do not complain about missing answers before the person was asked for them
     return _page(opened, group, form.without_gaps())
 
@@ -57,7 +66,7 @@ def show_first(
     opened.draft["sources"] = known["sources"]
     opened.found["existing"] = existing
     group = opened.steps[0].rpartition("/")[2]
-    form = opened.form.page_of(numbers_of(group, opened.form))
+    form = opened.page_of(group, opened.form)
     return _page(opened, group, form.without_gaps(), is_first=True)
 
 
@@ -76,7 +85,7 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
 def _not_begun(page: Page, item: dict[str, Any], draft: str, group: str, posted: FormData) -> Response:
     typed = FilledForm.posted(item, posted, page.translate)
     opened = _without_draft(page, item, draft, typed.content)
-    form = typed.page_of(numbers_of(group, typed))
+    form = opened.page_of(group, typed)
     return _page(opened, group, form, status=409, is_first=True, message=page.translate("draft.too-many"))
 
 
@@ -96,7 +105,7 @@ async def _begin(page: Page, item: str, draft: str) -> SavedDraft:
         return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, {})
 
 
-@router.post("/{draft:code}/questions/{group:code}")
+@router.post("/{draft:code}/questions/{group:key}")
 async def save_questions(page: ThisPage, draft: str, group: str) -> Response:
     posted = await page.form()
     return await _save(page, draft, group, posted, revision_in(posted))
@@ -104,41 +113,55 @@ async def save_questions(page: ThisPage, draft: str, group: str) -> Response:
 
 async def _save(page: Page, draft: str, group: str, posted: FormData, base: int) -> Response:
     item = await item_of(page, draft, posted)
-    typed = FilledForm.posted(item, posted, page.translate, is_whole=False)
+    changes = changes_in(posted, item)
     try:
-        saved = await save_draft(page, draft, item["code"], changes_in(posted, item, typed), posted, base)
+        saved = await save_draft(page, draft, item["code"], changes, posted, base)
     except NotFound:
         # the draft was filed or deleted elsewhere: the page still shows what was typed
-        opened = _without_draft(page, item, draft, typed.content)
-        return _page(opened, group, typed.page_of(numbers_of(group, typed)), status=404, is_gone=True)
+        opened = _without_draft(page, item, draft, with_changes(item, {}, changes))
+        return _page(opened, group, opened.page_of(group, opened.form), status=404, is_gone=True)
     if "leave" in posted and not saved["conflicts"]:
         return RedirectResponse(f"{draft_url(page, draft)}?saved=1", 303)
+    if (row := pressed_row(posted, item)) and not saved["conflicts"]:
+        return RedirectResponse(url_after_row_button(draft_url(page, draft), f"questions/{group}", row, posted), 303)
     opened = await open_draft(page, draft)
+    if "-" in group and (left := await _leave_row(opened, group, changes, posted)):
+        return left
     if saved["conflicts"]:
-        whole = FilledForm.filled(item, opened.draft["form"] | typed.content, page.translate)
-        form = whole.page_of(numbers_of(group, whole)).with_conflicts(saved["conflicts"])
-        return _page(opened, group, form, status=409)
+        typed = {key: value for key, value in changes.items() if value is not None and key != row}
+        whole = FilledForm.filled(item, with_changes(item, opened.draft["form"], typed), page.translate)
+        return _page(opened, group, opened.page_of(group, whole).with_conflicts(saved["conflicts"]), status=409)
     if BACK in posted:
-        return RedirectResponse(opened.before(f"{opened.address}/questions/{group}"), 303)
+        return RedirectResponse(_before(opened, group), 303)
     return _go_on(opened, group, posted)
 
 
-def changes_in(posted: FormData, item: dict[str, Any], typed: FilledForm) -> dict[str, Any]:
-    """Return the answers to the questions that were on the page, by the names of the fields. A question that was left
-    empty has `None`."""
-    shown = [str(name) for name in posted.getlist(ASKED) if name in item["form"]["properties"]]
-    return {name: typed.content.get(name) for name in shown}
+async def _leave_row(opened: DraftContext, row: str, changes: dict[str, Any], posted: FormData) -> Response | None:
+    """Respond if a page has no row any more: it was removed elsewhere, or somebody goes back from an empty one."""
+    page, form = opened.page, opened.page_of(row, opened.form)
+    if not form.sections:
+        gone = opened.page_of(row, opened.form_with([], changes))
+        typed = [(each.label, gone.answer(each, masked=False)) for each in gone.answered]
+        return show_unsaved(page, 409, page.translate("rows.gone"), typed, opened.list_of(row))
+    if BACK in posted and all(each.value == each.preset for each in form.answered):
+        await save_draft(page, opened.draft["id"], opened.item["code"], {row: None}, posted, opened.draft["revision"])
+        return RedirectResponse(opened.list_of(row), 303)
+    return None
+
+
+def _before(opened: DraftContext, group: str) -> str:
+    return opened.list_of(group) if "-" in group else opened.before(f"{opened.address}/questions/{group}")
 
 
 def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
     """Redirect to the next page. If answers on this page are missing, wrong or implausible, show it again and say which
     ones."""
-    form = opened.form.page_of(numbers_of(group, opened.form)).with_unseen_warnings(posted)
+    form = opened.page_of(group, opened.form).with_unseen_warnings(posted)
     if more := form.without_gaps().newly_asked(posted):
         return _page(opened, group, opened.without_early_days(more))
     if form.wrong_fields:
         return _page(opened, group, opened.without_early_days(form), status=422)
-    return RedirectResponse(opened.after(group).address, 303)
+    return RedirectResponse(opened.list_of(group) if "-" in group else opened.after(group).address, 303)
 
 
 def _page(
@@ -152,18 +175,19 @@ def _page(
     message: str = "",
 ) -> Response:
     page, item, draft = opened.page, opened.item, opened.draft
-    url = f"{opened.address}/questions/{group}"
+    url = f"{opened.address}/questions/{group}{origin_query(page.request.query_params.get(ORIGIN))}"
     is_alone = len(form.sections) == 1 and group != ALL
     return page.render(
         "filing/questions.html",
         status=status,
         item=item,
-        form=form.for_browser(autocomplete_for(page)),
+        form=with_lists(form.for_browser(autocomplete_for(page)), item),
+        is_row="-" in group,
         title=form.sections[0].title if is_alone else page.translate("filing.questions"),
         draft=draft,
         url=opened.address,
         step=opened.step_of(url),
-        back=opened.before(url),
+        back=_before(opened, group),
         own_url=url,
         sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
         first=group if is_first else None,

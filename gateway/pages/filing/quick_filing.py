@@ -19,15 +19,16 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import SavedDraft
 from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
+from contracts.questions import Form
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.filing.eligibility import Start, get_start
-from gateway.pages.filing.questions import changes_in
 from gateway.pages.forms.fields import Field, Section, build_field
-from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.rows import changes_in
+from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options, id_number_of
@@ -49,9 +50,11 @@ _IN_VAIN: Final = ("not-found", "needs-citizen", "declined")
 def is_open(page: Page, start: Start) -> bool:
     """Return whether the visitor can use the short way to file. People who act for somebody else cannot, because
     registers do not answer them. It is also not offered where people share the device, or to those who chose to answer
-    all questions themselves."""
+    all questions themselves. Rows need pages of their own, so forms with rows take the usual way."""
     is_own = page.channel.is_own_device and page.acting is None
-    return is_own and bool(start.registers) and BY_HAND not in page.request.query_params
+    return (
+        is_own and bool(start.registers) and BY_HAND not in page.request.query_params and not Form.of(start.item).groups
+    )
 
 
 def show_beginning(
@@ -169,7 +172,7 @@ def is_confirmable(opened: DraftContext) -> bool:
     page, registers = opened.page, opened.found.get("registers", ())
     is_own = page.channel.is_own_device and page.acting is None
     is_filled = "confirmation" in opened.item and any(each["status"] == "used" for each in registers)
-    return is_own and is_filled and not opened.draft["newer"]
+    return is_own and is_filled and not opened.draft["newer"] and not Form.of(opened.item).groups
 
 
 @dataclass(frozen=True, slots=True)
@@ -261,8 +264,9 @@ async def confirm(page: ThisPage, draft: str) -> Response:
         item = opened.item
         typed = FilledForm.posted(item, posted, page.translate)
         # a page that was opened before an upgrade does not name its questions
-        sent = {name: typed.content.get(name) for name in item["form"]["properties"] if name in posted}
-        changes = sent | changes_in(posted, item, typed)
+        changes = {
+            name: typed.content.get(name) for name in changes_in(posted, item, [*posted, *posted.getlist(ASKED)])
+        }
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:
         # the draft was already filed: somebody who presses the button twice is led to the case

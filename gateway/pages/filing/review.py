@@ -36,10 +36,11 @@ from gateway.pages.documents.declarations import declarable, declared_in
 from gateway.pages.documents.evidence import consents_in, offers
 from gateway.pages.filing.autosave import item_of, revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
-from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
-from gateway.pages.filing.questions import BACK, autocomplete_for, changes_in
+from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft, origin_query, url_after_row_button
+from gateway.pages.filing.questions import BACK, autocomplete_for
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import shown_value
+from gateway.pages.forms.rows import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options
@@ -164,8 +165,11 @@ async def show_again(page: Page, draft: str, posted: FormData) -> Response:
     """Save what was typed on the page, and show the page again with all its ticked checkboxes. This happens whenever
     somebody uploads a file or changes an answer without scripts, since that sends the whole form."""
     message, changed = "", None
+    item = await item_of(page, draft, posted)
     try:
-        await _save_answers(page, draft, await item_of(page, draft, posted), posted)
+        await _save_answers(page, draft, item, posted)
+        if row := pressed_row(posted, item):
+            return RedirectResponse(url_after_row_button(draft_url(page, draft), "check", row, posted), 303)
     except DraftChanged as error:
         message, changed = page.translate("filing.changed-meanwhile"), error
     opened = await open_draft(page, draft)
@@ -182,7 +186,7 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
     new answer. Raise `AnsweredTwice` if both have changed the same one.
     """
     base = revision_in(posted)
-    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
+    changes = changes_in(posted, item)
     if not changes:
         return base, {}
     try:
@@ -194,10 +198,10 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
     own = [
         each
         for each in saved["conflicts"]
-        if not is_unchanged(posted, each["field"], shown_value(changes[each["field"]]))
+        if "-" in each["field"] or not is_unchanged(posted, each["field"], shown_value(changes[each["field"]]))
     ]
     if own:
-        raise AnsweredTwice(draft, saved["revision"], {each["field"]: changes[each["field"]] for each in own}, own)
+        raise AnsweredTwice(draft, saved["revision"], {each["field"]: changes.get(each["field"]) for each in own}, own)
     if saved["conflicts"] or any(value != changes.get(name) for name, value in saved["changed"].items()):
         raise DraftChanged(draft, saved["revision"])
     return int(saved["revision"]), saved["form"]
@@ -269,7 +273,7 @@ async def _page(
     before = form.answered_before() if is_at_kiosk else None
     at_fields = [(answer.address, answer.label, answer.fault) for part in answers.values() for answer in part]
     if not is_at_kiosk:
-        at_fields = [(f"#{each.name}", each.label, each.fault) for each in form.wrong_fields]
+        at_fields = [(_url_of(opened, each.name), each.label, each.fault) for each in form.wrong_fields]
     return page.render(
         "kiosk/review.html" if is_at_kiosk else "filing/review.html",
         status=status,
@@ -280,7 +284,7 @@ async def _page(
         marks=opened.marks,
         url=opened.address,
         answers=answers,
-        form=form.without_unasked().for_browser(autocomplete_for(page)),
+        form=with_lists(form, item).without_unasked().for_browser(autocomplete_for(page)),
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
         documents=documents,
@@ -309,6 +313,11 @@ async def _page(
     )
 
 
+def _url_of(opened: DraftContext, key: str) -> str:
+    """Return the link to a field. A cell's field is on the page of its row."""
+    return f"{opened.address}/questions/{row}{origin_query('check')}#{key}" if (row := row_of(key)) else f"#{key}"
+
+
 def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:
     """Return the answers that a kiosk shows on the last page, grouped by the titles of the question groups. Personal
     data is masked, since other people may see the screen. Each answer links to the page of its question."""
@@ -323,7 +332,7 @@ def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:
                 address=opened.question_at(field.name),
             )
             for field in section.fields
-            if field.is_asked
+            if field.is_asked and (field.has_answer or field.control != "computed")
         ]
         for number, section in enumerate(form.sections, 1)
         if number in opened.groups

@@ -74,6 +74,8 @@ class Field:
     refused because of it."""
     doubt_mark: str = ""
     """The checksum that the form posts to say that its reader has seen the warning."""
+    listed: RowList | None = None
+    """The list of a repeating group (`gateway.pages.forms.rows.with_lists`)."""
 
     @property
     def has_answer(self) -> bool:
@@ -89,6 +91,27 @@ class Field:
         posted = as_posted(value)
         parts = posted if isinstance(posted, list) else [posted]
         return ", ".join(labels.get(part, part) for part in map(str, parts))
+
+
+@dataclass(frozen=True, slots=True)
+class ListedRow:
+    key: str
+    title: str
+    cells: list[tuple[Field, str]]
+    """Each cell that is asked, with its answer as text."""
+
+
+@dataclass(frozen=True, slots=True)
+class RowList:
+    row_title: str
+    rows: list[ListedRow]
+    max_rows: int
+    new_key: str
+
+    @property
+    def doubt_marks(self) -> str:
+        """The checksums of all warnings. They share a hidden field, because a form may have only so many fields."""
+        return " ".join(cell.doubt_mark for row in self.rows for cell, _ in row.cells if cell.doubt)
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +178,10 @@ def _choices(schema: Mapping[str, Any], translate: Catalogue) -> tuple[Choice, .
 
 
 def _control(schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
+    if schema.get("x-kind") == "rows":
+        return "rows"
+    if "x-computed" in schema:
+        return "computed"
     if schema.get("type") == "array":
         return "checkboxes"
     if choices:

@@ -14,6 +14,7 @@ from typing import Any
 
 from chassis.domain.case_responses import DraftConflict
 from contracts.errors import Fault
+from contracts.questions import Form, flatten
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
 from gateway.pages.forms.conditional_fields import needed_if, required, visible_fields
@@ -35,6 +36,8 @@ class FilledForm:
     content: dict[str, Any]
     translate: Catalogue
     other_faults: tuple[str, ...] = ()
+    row_changes: str = ""
+    """What a correction has changed in rows so far (`gateway.pages.forms.whole_form`)."""
 
     @classmethod
     def empty(cls, item: dict[str, Any], translate: Catalogue) -> FilledForm:
@@ -42,8 +45,13 @@ class FilledForm:
 
     @classmethod
     def filled(cls, item: dict[str, Any], content: dict[str, Any], translate: Catalogue) -> FilledForm:
+        item, flat = flatten(item, content)
         form = item["form"]
-        shown, needed, conditional = visible_fields(form, content), required(form, content), needed_if(form)
+        shown, needed, conditional = (
+            {each.key for each in Form.of(item).walk(flat) if each.is_asked},
+            required(form, flat),
+            needed_if(form),
+        )
         sections = tuple(
             Section(
                 translate.pick(part.get("title")),
@@ -51,7 +59,7 @@ class FilledForm:
                     build_field(
                         item,
                         name,
-                        content.get(name),
+                        flat.get(name),
                         translate,
                         is_asked=name in shown,
                         is_required=name in needed,
@@ -62,7 +70,7 @@ class FilledForm:
             )
             for part in item["layout"]
         )
-        return cls(sections, content, translate)._with_warnings(warnings_in(item, content, translate))
+        return cls(sections, content, translate)._with_warnings(warnings_in(item, flat, translate))
 
     @classmethod
     def posted(cls, item: dict[str, Any], posted: Any, translate: Catalogue, *, is_whole: bool = True) -> FilledForm:
@@ -99,6 +107,8 @@ class FilledForm:
         them."""
         before = {*posted.getlist(ASKED), *self.content}
         new = {each.name for each in self._fields() if each.show_if and each.is_asked} - before
+        # beside their list, cells have no fields
+        new = {name for name in new if "-" not in name} if self.has_rows else new
         if not new:
             return None
         return self._with_each(lambda field: replace(field, is_new=field.name in new))
@@ -106,6 +116,10 @@ class FilledForm:
     def _fields(self) -> Iterator[Field]:
         for section in self.sections:
             yield from section.fields
+
+    @property
+    def has_rows(self) -> bool:
+        return any(each.control == "rows" for each in self._fields())
 
     @property
     def new_fields(self) -> list[Field]:
@@ -136,7 +150,7 @@ class FilledForm:
     def with_unseen_warnings(self, posted: Any) -> FilledForm:
         """Return the form with a warning, shown as an error, at each implausible answer that the posted page had not
         warned of yet. Whoever posts the page again confirms these answers."""
-        seen = {*posted.getlist(SEEN_WARNINGS)}
+        seen = {mark for marks in posted.getlist(SEEN_WARNINGS) for mark in marks.split()}
         return self._with_each(
             lambda field: (
                 replace(field, fault=field.doubt)
@@ -148,12 +162,12 @@ class FilledForm:
     def with_errors(self, errors: list[Fault], documents: Mapping[str, str] | None = None) -> FilledForm:
         """Return the form with a message for each error, which the page shows at its field. `documents` has the names
         of documents, by their codes, for errors about missing ones."""
-        at_fields = {_field_of(field_error): field_error for field_error in reversed(errors)}
+        at_fields = {_field_of(field_error, self.content): field_error for field_error in reversed(errors)}
         names = {field.name for section in self.sections for field in section.fields}
         others = tuple(
             self._error_text(field_error, documents or {})
             for field_error in errors
-            if _field_of(field_error) not in names
+            if _field_of(field_error, self.content) not in names
         )
         form = self._with_each(
             lambda field: replace(field, fault=self._field_error_text(field, at_fields.get(field.name)))
@@ -212,7 +226,14 @@ class FilledForm:
         by_field = {
             each["field"]: (each["stands"], self.translate.word("channel", each["channel"])) for each in conflicts
         }
-        return self._with_each(lambda field: self._in_conflict(field, by_field.get(field.name)))
+        not_removed = {key.partition("-")[0] for key in by_field if key.count("-") == 1}
+        return self._with_each(
+            lambda field: (
+                replace(field, fault=self.translate("rows.changed"))
+                if field.name in not_removed
+                else self._in_conflict(field, by_field.get(field.name))
+            )
+        )
 
     def _in_conflict(self, field: Field, conflict: tuple[Any, str] | None) -> Field:
         if conflict is None:
@@ -282,7 +303,11 @@ class FilledForm:
         """Return the last question before the question `name` that the person has answered themselves. The button
         "back" of a kiosk leads to it. Without a `name`, search from the end of the form."""
         before = takewhile(lambda field: field.name != name, self._fields())
-        own = [field for field in before if field.is_asked and field.has_answer and not field.source]
+        own = [
+            field
+            for field in before
+            if field.is_asked and field.has_answer and not field.source and field.control != "computed"
+        ]
         return own[-1] if own else None
 
 
@@ -301,7 +326,9 @@ def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
     )
 
 
-def _field_of(field_error: Fault) -> str:
+def _field_of(field_error: Fault, answers: Mapping[str, Any]) -> str:
     """Return the name of the form's field to which an error belongs. Its pointer is, for example, `/form/full_name`."""
-    name = field_error["pointer"].removeprefix("/form").removeprefix("/").partition("/")[0]
+    name, *rest = field_error["pointer"].removeprefix("/form").removeprefix("/").split("/")
+    if len(rest) > 1 and int(rest[0]) < len(answers.get(name, ())):
+        return f"{name}-{answers[name][int(rest[0])]['id']}-{rest[1]}"
     return name.replace("~1", "/").replace("~0", "~")

@@ -43,7 +43,7 @@ ITEM = {
     "day_unit": "calendar",
     "fee": {"amount": "0", "text": {"zh-Hans": "免费", "zh-Hant": "免費", "en": "Free"}},
     "legal_basis": NAME,
-    "documents": [{"name": NAME, "required": False, "source": "department"}],
+    "documents": [{"code": "register-entry", "name": NAME, "required": False, "source": "department"}],
     "form": {
         "type": "object",
         "required": ["full_name", "ground"],

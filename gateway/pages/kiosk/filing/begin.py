@@ -16,7 +16,7 @@ from contracts.errors import StepUpRequired, TooManyDrafts
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show
+from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show, with_list
 from gateway.rpc_methods import cases, identity
 from gateway.usecases.prefill import begin_draft, source_of
 from gateway.web.page import Page, ThisPage, text_in
@@ -77,14 +77,14 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
         return page.render(
             "kiosk/known_answers.html", item=item, known=known, url=url, hidden=hidden, existing=existing
         )
-    question = Question(field, form.content, f"{url}/{item['code']}", hidden, back=url)
+    question = Question(with_list(field, form, item), form.content, f"{url}/{item['code']}", hidden, back=url)
     return show(page, item, question, existing=existing)
 
 
 @router.post("/{code:code}")
 async def begin(page: ThisPage, code: str) -> Response:
     posted = await page.form()
-    answers = answers_in(posted, await page.items.get(code), page)
+    answers = answers_in(posted, await page.items.get(code))
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     try:
         draft = await begin_draft(page, code, key, answers)

@@ -10,16 +10,18 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile
-from gateway.pages.cases.corrections import correction_page, show_over
-from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.kiosk.filing.questions import KEPT, Question, field_named, show
+from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
+from gateway.pages.forms.fields import Field
+from gateway.pages.forms.rows import pressed_row
+from gateway.pages.forms.schema_form import ASKED, FilledForm
+from gateway.pages.forms.whole_form import passed_on
+from gateway.pages.kiosk.filing.list_search import is_search
+from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, next_cell, show
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/cases")
 
-CHANGED: Final = "_change"
-"""The name of the field with the question whose answer the person wants to change."""
 ANSWERED: Final = "_answered"
 """The name of the field with the question that the person has answered on the previous page."""
 BEFORE: Final = "_before"
@@ -31,36 +33,25 @@ async def change_answer(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     file = await page.call(cases.get_case_file, number)
     if "correct" not in file["actions"] and "supply" not in file["actions"]:
-        return await show_over(page, file, FilledForm.posted(file["item"], posted, page.translate))
-    if CHANGED in posted:
-        return await _ask(page, file, posted)
+        return await show_over(page, file, corrected_form(page, file, posted))
     name = text_in(posted, ANSWERED)
     if KEPT in posted and not text_in(posted, name):
-        posted = FormData([*_without(posted, name), *((name, value) for value in posted.getlist(BEFORE))])
-    return await correction_page(page, file, FilledForm.posted(file["item"], posted, page.translate))
-
-
-async def _ask(page: Page, file: CaseFile, posted: FormData) -> Response:
-    url = f"{page.channel.base}/cases/{file['case']['number']}/correct"
-    name = text_in(posted, CHANGED)
-    form = FilledForm.posted(file["item"], posted, page.translate)
-    field = field_named(form, name)
-    if field is None:
+        posted = FormData([*posted.multi_items(), *((name, value) for value in posted.getlist(BEFORE))])
+    form = corrected_form(page, file, posted)
+    answered = field_named(form, name)
+    if answered and is_search(file["item"], answered):
+        return _ask(page, file, form, posted, answered)
+    field = field_named(form, text_in(posted, CHANGED)) or next_cell(form, pressed_row(posted, file["item"]) or name)
+    if field is None or field.control == "rows":
         return await correction_page(page, file, form)
-    before = [(BEFORE, str(value)) for value in posted.getlist(name)]
-    question = Question(
-        field,
-        form.content,
-        f"{url}/questions",
-        hidden=[*_without(posted, name, CHANGED, ANSWERED, BEFORE, KEPT), (ANSWERED, name), *before],
-        back=url,
-        is_kept=False,
-    )
-    return show(page, file["item"], question)
+    return _ask(page, file, form, posted, field)
 
 
-def _without(posted: FormData, *names: str) -> list[tuple[str, str]]:
-    return [(name, str(value)) for name, value in posted.multi_items() if name not in (*names, "acting")]
+def _ask(page: Page, file: CaseFile, form: FilledForm, posted: FormData, field: Field) -> Response:
+    url = f"{page.channel.base}/cases/{file['case']['number']}/correct"
+    others = passed_on(posted, form, field.name, CHANGED, ANSWERED, BEFORE, KEPT)
+    hidden = [*others, (ANSWERED, field.name), (ASKED, field.name), (BEFORE, str(field.value))]
+    return show(page, file["item"], Question(field, form.content, f"{url}/questions", hidden, back=url, is_kept=False))
 
 
 @router.get("/{number:code}/correct/questions")

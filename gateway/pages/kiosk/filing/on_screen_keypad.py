@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from contracts.questions import flatten, kind_of
 from gateway.pages.forms.fields import Field
 
 _MAX_LENGTH: Final = 15
@@ -17,8 +18,8 @@ _ID_NUMBER: Final = "id_number"
 class Keys:
     """The on-screen keys with which people answer a question. `kind` is one of the keyboards in `kiosk/parts.html`.
 
-    The answer is shown in groups, such as those of a phone number. `groups` has their lengths, and `between` is the
-    text between them.
+    The answer is shown in groups, such as those of a phone number. `groups` has their lengths, and `between` the
+    character between them: one for all gaps, or one for each.
     """
 
     kind: str
@@ -27,18 +28,24 @@ class Keys:
     between: str = " "
 
 
-def keys_of(form: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -> Keys | None:
-    """Return the on-screen keys for a question. Return `None` if its answer is chosen from a list or needs letters.
-    `form` is the item's schema."""
+def keys_of(item: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -> Keys | None:
+    """Return the on-screen keys for a question. Return `None` if its answer is chosen from a list or needs letters."""
+    item, answers = flatten(item, answers)
+    form = item["form"]
     schema = form["properties"][field.name]
     if field.control != "text":
         return None
-    match schema.get("format"):
+    match kind_of(schema):
         case "date":
             return Keys("digits", 8, "4 2 2", "-")
-        case "citizen-id":
-            return Keys("document", 18, "6 8 4")
-        case "identity-document":
+        case "day-time":
+            return Keys("digits", 12, "4 2 2 2 2", "-- :")
+        case "bank-card":
+            return Keys("digits", 19, "4 4 4 4")
+        case "amount" | "decimal":
+            # the keypad has no minus
+            return None if schema.get("x-minimum", "").startswith("-") else Keys("decimal", _MAX_LENGTH)
+        case "id-number":
             # the numbers of other identity documents have letters
             kind = schema.get("x-document")
             is_card = kind is None or answers.get(kind, form["properties"][kind].get("default")) == _ID_NUMBER

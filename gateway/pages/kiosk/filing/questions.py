@@ -13,16 +13,21 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile
 from contracts.errors import NotFound
+from contracts.questions import Form
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.forms.fields import Field
+from gateway.pages.forms.rows import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.kiosk.filing.list_search import list_of, proposals
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/drafts")
 
+CHANGED: Final = "_change"
+"""The name of the field with the question whose answer the person wants to change."""
 KEPT: Final = "_kept"
 """The name of a field in forms that do not show the existing answer, because it is personal. If the person then leaves
 the answer empty, the existing one stays."""
@@ -52,12 +57,21 @@ class Question:
 
 
 def fields_of(form: FilledForm) -> Iterator[Field]:
-    return (field for section in form.sections for field in section.fields if field.is_asked)
+    return (
+        field for section in form.sections for field in section.fields if field.is_asked and field.control != "computed"
+    )
 
 
 def open_field(form: FilledForm) -> Field | None:
     """Return the first question whose answer is missing or wrong, or `None` if all answers are right."""
     return next((field for field in fields_of(form) if field.fault or _is_missing(field)), None)
+
+
+def next_cell(form: FilledForm, key: str) -> Field | None:
+    """Return the next cell without an answer in a row. `key` is that of the row, or of the cell that was answered."""
+    cells = [field for field in fields_of(form) if row_of(field.name) and row_of(field.name) in (key, row_of(key))]
+    start = next((number for number, cell in enumerate(cells, 1) if cell.name == key), 0)
+    return next((cell for cell in cells[start:] if not (cell.has_answer or cell.preset)), None)
 
 
 def _is_missing(field: Field) -> bool:
@@ -74,7 +88,12 @@ def show(
 ) -> Response:
     """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet.
     `existing` then has the person's open applications and valid results."""
-    field = question.field
+    field, proposed = question.field, None
+    if (entries := list_of(item, field)) is not None:
+        proposed = proposals(entries, field.value, page.translate.language)
+        # a search that has found something is no mistake
+        is_found = proposed and field.has_answer and field.value not in entries
+        field = replace(field, control="text", fault="" if is_found else field.fault)
     registers = [each for each in found.get("registers", ()) if field.name in each["filled"]] if found else []
     return page.render(
         "kiosk/question.html",
@@ -82,7 +101,8 @@ def show(
         item=item,
         question=question,
         field=replace(field, value="") if question.now and not field.fault else field,
-        keys=keys_of(item["form"], question.answers, field),
+        keys=keys_of(item, question.answers, field),
+        proposals=proposed,
         kept=KEPT,
         start={"hindrances": found.get("hindrances", ()) if found else ()},
         existing=found.get("existing", ()) if found else existing,
@@ -104,38 +124,52 @@ async def go_on(page: ThisPage, draft: str) -> Response:
     return _show(page, opened, field if field.has_answer else replace(field, fault=""))
 
 
-@router.get("/{draft:code}/questions/{group:code}")
+@router.get("/{draft:code}/questions/{group:key}")
 async def show_question(page: ThisPage, draft: str, group: str) -> Response:
     """Show the page of a single question. In other channels, this URL has the number of a group of questions
     instead."""
     opened = await open_draft(page, draft)
-    field = field_named(opened.form, name_in(group))
+    field = field_named(opened.form.without_gaps(), name_in(group, opened.item))
     return _show(page, opened, field) if field else RedirectResponse(opened.address, 303)
 
 
-@router.post("/{draft:code}/questions/{group:code}")
+@router.post("/{draft:code}/questions/{group:key}")
 async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
-    posted, name = await page.form(), name_in(group)
+    posted = await page.form()
     item = await item_of(page, draft, posted)
-    if name not in item["form"]["properties"]:
+    name = name_in(group, item)
+    if Form.of(item).question(name) is None:
         raise NotFound("question", name)
-    answer = answers_in(posted, item, page).get(name)
-    if answer is None and KEPT in posted:
-        return RedirectResponse(draft_url(page, draft), 303)
-    saved = await save_draft(page, draft, item["code"], {name: answer}, posted)
+    changes = changes_in(posted, item, [name])
+    if changes.get(name) is None and KEPT in posted:
+        return RedirectResponse(draft_url(page, draft) + (f"/questions/{group_of(name)}" if row_of(name) else ""), 303)
+    saved = await save_draft(page, draft, item["code"], changes, posted)
     opened = await open_draft(page, draft)
+    if touched := field_named(opened.form, text_in(posted, CHANGED)):
+        return RedirectResponse(opened.question_at(touched.name), 303)
+    if (row := pressed_row(posted, item)) and not saved["conflicts"]:
+        return _go_on_in_row(opened, row)
     form = opened.form.with_unseen_warnings(posted)
     form = form.with_conflicts(saved["conflicts"]) if saved["conflicts"] else form
     field = field_named(form, name)
+    if field is None and row_of(name) and (rows := field_named(form, group_of(name))):
+        field = replace(rows, fault=page.translate("rows.gone"))
     if field and field.fault:
         return _show(page, opened, field, 409 if saved["conflicts"] else 422)
-    return RedirectResponse(opened.address, 303)
+    return _go_on_in_row(opened, name) if row_of(name) else RedirectResponse(opened.address, 303)
+
+
+def _go_on_in_row(opened: DraftContext, key: str) -> Response:
+    cell = next_cell(opened.form, key)
+    return RedirectResponse(opened.question_at(cell.name if cell else group_of(key)), 303)
 
 
 def _show(page: Page, opened: DraftContext, field: Field, status: int = 200) -> Response:
     before = opened.form.answered_before(field.name)
+    if row_of(field.name) and not (before and row_of(before.name) == row_of(field.name)):
+        before = field_named(opened.form, group_of(field.name))
     question = Question(
-        field,
+        with_list(field, opened.form, opened.item),
         opened.draft["form"],
         sent_to=opened.question_at(field.name),
         hidden=(
@@ -152,9 +186,17 @@ def field_named(form: FilledForm, name: str) -> Field | None:
     return next((field for field in fields_of(form) if field.name == name), None)
 
 
-def name_in(segment: str) -> str:
-    return segment.replace("-", "_")
+def with_list(field: Field, form: FilledForm, item: dict[str, Any]) -> Field:
+    """Return a field with the list of its rows, if it is a repeating group."""
+    group = field_named(with_lists(form, item, masked=True), field.name) if field.control == "rows" else None
+    return replace(field, listed=group.listed) if group else field
 
 
-def answers_in(posted: FormData, item: dict[str, Any], page: Page) -> dict[str, Any]:
-    return FilledForm.posted(item, posted, page.translate, is_whole=False).content
+def name_in(segment: str, item: dict[str, Any]) -> str:
+    """Reverse `DraftContext.question_at`."""
+    name = segment.replace("-", "_")
+    return name if name in item["form"]["properties"] else segment
+
+
+def answers_in(posted: FormData, item: dict[str, Any]) -> dict[str, Any]:
+    return with_changes(item, {}, changes_in(posted, item, posted))

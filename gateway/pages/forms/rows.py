@@ -1,0 +1,115 @@
+"""Repeating groups on pages. A group is a list with buttons, and each of its rows has a page with the fields.
+
+So no page posts all rows. It posts changes, by the keys that drafts use: `holders-k3-share` sets a cell, and
+`holders-k3` adds the row with `True` or removes it with `None`.
+"""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+
+from contracts.questions import ROW_ID, Form, flatten, unflatten
+from gateway.pages.forms.fields import Field, ListedRow, RowList, Section, value_of
+from gateway.pages.forms.schema_form import ASKED, FilledForm
+
+ADD: Final = "_add_row"
+OPEN: Final = "_open_row"
+REMOVE: Final = "_remove_row"
+"""The names of a list's buttons. The value of each is the key of a row."""
+
+
+def group_of(key: str) -> str:
+    return key.partition("-")[0]
+
+
+def row_of(cell: str) -> str:
+    """Return the key of a cell's row, or an empty string for a question outside rows."""
+    return cell.rpartition("-")[0]
+
+
+def is_row(form: Form, key: str) -> bool:
+    group, _, row_id = key.partition("-")
+    return group in form.questions and form.questions[group].kind == "rows" and bool(ROW_ID.fullmatch(row_id))
+
+
+def pressed_row(posted: FormData, item: Mapping[str, Any], *names: str) -> str:
+    """Return the key of the row whose button was pressed, or that one of the fields `names` has, or an empty string."""
+    key = next((str(posted[name]) for name in names or (REMOVE, ADD, OPEN) if name in posted), "")
+    return key if key and is_row(Form.of(item), key) else ""
+
+
+def changes_in(posted: FormData, item: Mapping[str, Any], keys: Iterable[Any] | None = None) -> dict[str, Any]:
+    """Return the posted answers to some questions, by default those that were on the page, and the row that a button
+    adds or removes. A question that was left empty has `None`."""
+    form, changes = Form.of(item), dict[str, Any]()
+    for key in map(str, posted.getlist(ASKED) if keys is None else keys):
+        question = form.question(key) if key in form.questions or is_row(form, row_of(key)) else None
+        if question and question.kind != "rows" and not question.computed:
+            changes[key] = value_of(question.schema, posted.getlist(key))
+    if (row := pressed_row(posted, item)) and OPEN not in posted:
+        changes[row] = None if REMOVE in posted else True
+    return changes
+
+
+def with_changes(item: Mapping[str, Any], answers: Mapping[str, Any], changes: Mapping[str, Any]) -> dict[str, Any]:
+    """Return answers after these changes. As in a draft, a cell of an unknown row adds the row."""
+    if not changes:
+        return dict(answers)
+    flat = flatten(item, answers)[1] | dict(changes)
+    for group, row_id in dict.fromkeys(tuple(key.split("-")[:2]) for key in changes if "-" in key):
+        ids = dict.fromkeys([*(flat.get(group) or ()), row_id])
+        if not changes.get(f"{group}-{row_id}", True):
+            del ids[row_id]
+        flat[group] = list(ids) or None
+    return unflatten(item, {key: value for key, value in flat.items() if value is not None})
+
+
+def with_lists(form: FilledForm, item: Mapping[str, Any], *, masked: bool = False) -> FilledForm:
+    """Return the form as templates draw it: each group has its list, which shows the cells instead of their fields."""
+    fields = {field.name: field for section in form.sections for field in section.fields}
+    if not any(field.control == "rows" for field in fields.values()):
+        return form
+    model, pick = Form.of(item), form.translate.pick
+
+    def listed(field: Field) -> Field:
+        if field.control != "rows":
+            return replace(field, control="cell") if row_of(field.name) else field
+        group, rows = model.questions[field.name], []
+        for row in model.rows(field.name, {field.name: [{"id": each} for each in field.value]}):
+            cells = [
+                (replace(cell, label=pick(column.title)), _text_of(cell, form, masked=masked))
+                for name, column in group.columns.items()
+                if (cell := fields.get(f"{row.key}-{name}")) and cell.is_asked
+            ]
+            rows.append(ListedRow(row.key, pick(row.title), cells))
+        # idempotency: the page has the new row's id, so that pressing the button twice adds one row
+        new_key = f"{field.name}-{secrets.token_hex(4)}"
+        title = pick(group.schema.get("x-row-title", group.title))
+        return replace(field, listed=RowList(title, rows, group.max_rows, new_key))
+
+    return replace(
+        form, sections=tuple(replace(part, fields=tuple(map(listed, part.fields))) for part in form.sections)
+    )
+
+
+def _text_of(cell: Field, form: FilledForm, *, masked: bool) -> str:
+    if not cell.has_answer:
+        return ""
+    return form.overseen(cell) if masked else form.answer(cell, masked=False)
+
+
+def page_of_row(form: FilledForm, item: Mapping[str, Any], key: str) -> FilledForm:
+    """Return a form whose only section is a row. It has no section if the form does not ask for this row."""
+    model, pick = Form.of(item), form.translate.pick
+    row = next((each for each in model.rows(group_of(key), form.content) if each.key == key), None)
+    if row is None:
+        return replace(form, sections=())
+    others = {field.name: field for section in form.sections for field in section.fields}
+    cells = [replace(others.pop(f"{key}-{name}"), label=pick(each.title)) for name, each in row.group.columns.items()]
+    sections = (Section(pick(row.title), tuple(cells)), Section("", tuple(others.values())))
+    return replace(form, sections=sections).page_of([1])

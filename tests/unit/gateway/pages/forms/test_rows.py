@@ -1,0 +1,235 @@
+"""Rows on the pages of every channel, without scripts."""
+
+from __future__ import annotations
+
+import html
+import re
+from typing import Any
+
+import pytest
+
+from chassis.util import clock
+from contracts.errors import InvalidInput, NotFound
+from gateway.i18n import CATALOGUES
+from services.cases import validation
+from services.cases.drafts import domain
+from services.cases.drafts.changes import split
+from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field
+from tests.support.gateway import counter, kiosk
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.fakes import CASE, FILE, GatewayClient
+from tests.support.gateway.sessions import signed_in
+
+translate = CATALOGUES["en"]
+ITEM = company_item(documents=[])
+DRAFT, CORRECT = f"/drafts/{KEY}", f"/cases/{kiosk.NUMBER}/correct"
+HOLDERS = company_answers()["holders"]
+THIRD = {"name": "赵敏", "type": "person", "number": "110101199003070011", "capital": "60"}
+
+
+class MergedDraft(FakeDraft):
+    """A draft that merges changes by the rules of `cases`."""
+
+    def __init__(self, item: dict[str, Any] = ITEM, **changes: Any) -> None:
+        super().__init__(item)
+        self.stored = domain.begun(KEY, "sub-1", "company", 1, channel="web", at=clock.now())
+        self.change(company_answers(**changes))
+
+    def change(self, changes: dict[str, Any]) -> None:
+        self.save(KEY, "company", changes, self.stored.revision)
+
+    def save(self, _: str, __: str, changes: dict[str, Any], *more: Any) -> dict[str, Any]:
+        values = split(changes, validation.validator(self.item["form"]), self.stored, more[0], None)
+        merge = domain.merge(self.stored, values, more[0], channel="web", at=clock.now())
+        self.stored, self.form, self.draft["revision"] = merge.draft, merge.draft.form, merge.draft.revision
+        conflicts = [
+            {"field": c.field, "stands": c.stands, "refused": c.refused, "channel": c.channel} for c in merge.conflicts
+        ]
+        return self.draft | {"form": self.form, "conflicts": conflicts, "changed": {}}
+
+
+class Tab:
+    """The open page of a browser without scripts."""
+
+    def __init__(self, client: GatewayClient, url: str) -> None:
+        self.client, self.page = client, client.get(url, headers=EN, follow_redirects=True)
+
+    def find(self, pattern: str) -> Any:
+        return re.findall(pattern, html.unescape(self.page.text))[0]
+
+    def send(self, typed: dict[str, Any] | None = None, to: str = "", *, follow: bool = True) -> None:
+        form, action = self.find('<form[^>]* id="(application|correction|question)"[^>]* action="([^"]+)"')
+        data = Filled(self.page.text, form).fields | (typed or {})
+        self.page = self.client.post(to or action, data=data, headers=EN, follow_redirects=follow)
+
+    def add(self, to: str = "") -> str:
+        row: str = self.find('name="_add_row" value="([^"]+)"')
+        self.send({"_add_row": row}, to)
+        return row
+
+    def add_third(self) -> dict[str, str]:
+        row = self.add()
+        self.send({f"{row}-{name}": THIRD[name] for name in ("name", "type", "capital")})
+        assert translate("form.more-questions") in self.page.text
+        self.send({f"{row}-number": THIRD["number"]})
+        return THIRD | {"id": row.partition("-")[2]}
+
+    def add_third_at_kiosk(self, to: str = "") -> dict[str, str]:
+        row = self.add(to)
+        for name, value in THIRD.items():
+            assert f'name="{row}-{name}"' in self.page.text
+            self.send({f"{row}-{name}": value})
+        return THIRD | {"id": row.partition("-")[2]}
+
+
+@pytest.mark.parametrize("url", [f"{DRAFT}/questions/2", f"{DRAFT}/check", f"/app{DRAFT}/questions/all", counter.FORM])
+def test_rows_are_added_changed_and_removed_from_each_list(url: str) -> None:
+    draft = MergedDraft()
+    _, client = counter.serving(**draft.answers) if url == counter.FORM else signed_in(draft.answers)
+    if url.startswith("/app"):
+        _, client = at(
+            "onehall_app", draft.answers | {"identity.get_web_session": session_of("app") | {"client": "app-pages"}}
+        )
+    tab = Tab(client, url)
+    third = tab.add_third()
+    assert tab.page.url.path == url
+    tab.send({"_open_row": "holders-p1"})
+    tab.send({"holders-p1-capital": "1,000.50"})
+    tab.send({"_remove_row": "holders-k3"})
+    assert tab.page.url.path == url
+    assert draft.form == company_answers(holders=[HOLDERS[1] | {"capital": "1000.5"}, third])
+
+
+def test_double_press_adds_one_row_and_going_back_leaves_no_empty_one() -> None:
+    draft = MergedDraft()
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/2")
+    listed = tab.page
+    tab.add()
+    tab.page = listed
+    tab.add()
+    assert len(draft.form["holders"]) == 3
+    tab.send({"back": "1"})
+    assert draft.form["holders"] == HOLDERS
+
+
+def test_error_on_the_review_page_leads_to_its_row() -> None:
+    _, client = signed_in(MergedDraft(holders=[HOLDERS[0], HOLDERS[1] | {"capital": "0"}]).answers)
+    row = Tab(client, Tab(client, f"{DRAFT}/check").find('<a href="([^"]+)">Shareholder 2: Capital'))
+    assert 'id="holders-p1-capital-fault"' in row.page.text
+
+
+def test_stale_page_says_that_its_row_is_gone_and_shows_what_was_typed() -> None:
+    draft = MergedDraft()
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/holders-k3")
+    draft.change({"holders-k3": None})
+    typed = {"holders-k3-name": "赵敏"}
+    autosave = Filled(tab.page.text).fields | typed | {"changed": list(typed)}
+    refused = tab.client.post(DRAFT, data=autosave, headers=EN | {"Accept": "application/json"})
+    assert refused.json()["said"] == translate("rows.gone")
+    tab.send(typed)
+    assert (tab.page.status_code, "赵敏" in tab.page.text, draft.form["holders"]) == (409, True, HOLDERS[1:])
+
+
+@pytest.mark.parametrize("path", ["questions/2", "check"])
+def test_row_that_was_changed_elsewhere_is_shown_before_it_is_removed(path: str) -> None:
+    draft = MergedDraft()
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/{path}")
+    draft.change({"holders-k3-name": "赵敏"})
+    tab.send({"_remove_row": "holders-k3"})
+    assert translate("rows.changed") in tab.page.text
+    assert "赵敏" in tab.page.text
+    tab.send({"_remove_row": "holders-k3"})
+    assert draft.form["holders"] == HOLDERS[1:]
+
+
+def test_full_list_states_its_limit_and_can_be_posted() -> None:
+    draft = MergedDraft(holders=[THIRD | {"id": f"r{n}", "name": "同上"} for n in range(50)])
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/2")
+    assert translate("rows.full", number=50) in tab.page.text
+    assert "_add_row" not in tab.page.text
+    tab.send()
+    assert tab.page.url.path == f"{DRAFT}/check"
+
+
+def test_counter_files_the_rows_of_the_draft_even_if_pressed_twice() -> None:
+    draft = MergedDraft()
+    rpc, client = counter.serving(**draft.answers)
+    posted = Filled(client.get(counter.FORM).text).fields | {"wish": "submit"}
+    for _press in range(2):
+        assert client.post(counter.FORM, data=posted).headers["location"].endswith("/receipt")
+        rpc.answers |= dict.fromkeys(("cases.get_draft", "cases.save_draft"), NotFound("draft", KEY))
+    assert (len(rpc.of("cases.submit_draft")), draft.form["holders"]) == (2, HOLDERS)
+
+
+def test_kiosk_asks_cell_by_cell_and_masks_the_list() -> None:
+    draft = MergedDraft(holders=None)
+    tab = Tab(kiosk.signed_in(**draft.answers)[1], f"/kiosk{DRAFT}")
+    third = tab.add_third_at_kiosk()
+    assert "Shareholder 1" in tab.page.text
+    assert THIRD["number"] not in tab.page.text
+    tab.send({"_change": f"holders-{third['id']}-capital"})
+    assert 'data-key="."' in tab.page.text
+    tab.send({f"holders-{third['id']}-capital": "0.5"})
+    tab.send()
+    assert (tab.page.url.path, draft.form["holders"]) == (f"/kiosk{DRAFT}/check", [third | {"capital": "0.5"}])
+    assert THIRD["number"] not in tab.page.text
+
+
+def test_kiosk_takes_several_choices_hours_and_a_long_list() -> None:
+    item = company_item(documents=[])
+    item["form"]["properties"]["company"] = field("地区", "Region", list="regions")
+    item["form"]["required"].append("open_to")
+    draft = MergedDraft(item, company=None, scope=None, open_to=None)
+    tab = Tab(kiosk.signed_in(**draft.answers)[1], f"/kiosk{DRAFT}")
+    tab.send({"company": "广安"})
+    tab.send({"company": tab.find('form="proposals" name="company" value="([^"]+前锋区)"')})
+    tab.send({"scope": ["food", "retail"]})
+    tab.send({"open_to": "2027-01-04 18:00"})
+    assert tab.page.status_code == 422
+    tab.send({"open_to": "2027-01-05 18:00"})
+    assert draft.form == company_answers(company="四川省广安市前锋区")
+
+
+def correcting(response: Any = CASE) -> dict[str, Any]:
+    case = {**CASE, **kiosk.OWN, "form": company_answers(), "status": "correction_requested"}
+    return {
+        "cases.get_case_file": {**FILE, "item": ITEM, "case": case, "actions": ["correct"]},
+        "cases.act_on_case": response,
+    }
+
+
+@pytest.mark.parametrize("base", ["", "/kiosk"])
+def test_correction_changes_a_cell_adds_and_removes_rows_and_is_sent_once(base: str) -> None:
+    rpc, client = kiosk.signed_in(**correcting()) if base else signed_in(correcting())
+    tab, to = Tab(client, base + CORRECT), base and f"{base}{CORRECT}/questions"
+    assert (HOLDER_NUMBERS[0] in tab.page.text) == (not base)
+    tab.send({"area": "80"} | ({"_change": "holders-p1-capital"} if base else {"_open_row": "holders-p1"}), to)
+    tab.send({"holders-p1-capital": "40"})
+    third = tab.add_third_at_kiosk(to) if base else tab.add_third()
+    tab.send({"_remove_row": "holders-k3"}, to)
+    tab.send(follow=False)
+    rows = [HOLDERS[1] | {"capital": "40", "share": "40"}, third | {"share": "60"}]
+    assert [call[3] for call in rpc.of("cases.act_on_case")] == [company_answers(area="80", holders=rows, total="100")]
+
+
+def test_correction_keeps_untouched_rows_and_shows_an_error_at_its_row() -> None:
+    error = InvalidInput([{"pointer": "/form/holders/1/capital", "rule": "minimum", "value": "20"}])
+    rpc, client = signed_in(correcting(error))
+    tab = Tab(client, CORRECT)
+    tab.send({"_row_changes": "holders-gone-name=x&area=1&holders=&%ff"})
+    assert [row["id"] for row in rpc.of("cases.act_on_case")[0][3]["holders"]] == ["k3", "p1"]
+    assert tab.find('id="holders-p1-capital" name="_open_row" value="([^"]+)"') == "holders-p1"
+
+
+def test_correction_keeps_changed_rows_in_another_language() -> None:
+    tab = Tab(signed_in(correcting())[1], CORRECT)
+    tab.add_third()
+    tab.send({"_sent_to": CORRECT}, f"{CORRECT}?unsent=back&lang=zh-Hans")
+    assert "股东 3" in tab.page.text
+
+
+def test_offline_form_leaves_rows_for_later() -> None:
+    page = at(None, {"cases.get_item": ITEM})[1].get("/app/offline/items/company", headers=EN).text
+    assert translate("rows.offline") in page
+    assert "_add_row" not in page
