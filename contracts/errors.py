@@ -39,6 +39,10 @@ SECOND_OFFICER = "second-officer"
 """An argument of `NotPermitted`: the caller may do this together with a colleague."""
 
 
+ANOTHER_OFFICER = "another-officer"
+"""An argument of `NotPermitted`: the caller has done the previous step, and this one needs somebody else."""
+
+
 ASSIGNMENT = "assignment"
 """An argument of `NotPermitted`: the case is not, or no longer, assigned to the department's own system."""
 
@@ -57,7 +61,7 @@ OWN_CASE = "own-case"
 
 class NotPermitted(ServiceError):
     """Raised when the caller may see something, but may not do this with it. Args: the action, and perhaps
-    `SECOND_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE` or `OWN_CASE`."""
+    `SECOND_OFFICER`, `ANOTHER_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE` or `OWN_CASE`."""
 
 
 DAMAGED_PHOTO = "damaged-photo"

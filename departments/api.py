@@ -150,6 +150,14 @@ class ItemStep(TypedDict):
     """the department that does this step, if it is not the item's own"""
     actions: NotRequired[list[str] | None]
     delegates: NotRequired[list[str] | None]
+    min_days: NotRequired[int | None]
+    """the fewest days for this step, in the item's unit"""
+    another_officer: NotRequired[bool | None]
+    """who has ended the previous step cannot end this one"""
+    form: NotRequired[dict[str, Any] | None]
+    """the JSON Schema of what staff record in this step"""
+    files: NotRequired[dict[str, Any] | None]
+    """what is uploaded in it: `name`, `hint`, `optional`"""
 
 
 class Granted(TypedDict):
@@ -542,6 +550,8 @@ class Case(TypedDict):
     """the number of the last entry in the history; also the version of the case, as in its `ETag`"""
     step: str | None
     """the current step of the item's procedure"""
+    step_ends_from: NotRequired[str | None]
+    """the first day on which a step with `min_days` may end"""
     awaits_applicant: NotRequired[bool]
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None
@@ -711,6 +721,8 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
     refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
     result needs may be missing, and neither may its photo"""
+    on_paper: NotRequired[bool | None]
+    """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]
     """for a department's own system (scope `cases:work`), which has to send it: the official who has done this
     there. The system may then do what an officer may, on the cases that are assigned to it. For any other
@@ -762,6 +774,36 @@ class File(TypedDict):
     or `supply`). Only the applicant sees such a file, and can delete it"""
     created_at: str
     expires_at: str | None
+
+
+class StepRecord(TypedDict):
+    """The answers and files of one pass through a step."""
+
+    step: str
+    form: dict[str, Any] | None
+    revision: int
+    saved_at: str | None
+    author_name: str | None
+    """the colleague's name, if it is somebody of your own department"""
+    files: list[File]
+    may_change: bool
+    is_incomplete: bool
+    """the case is in this step, which cannot end yet for lack of these"""
+
+
+class StepRecords(TypedDict):
+    items: list[StepRecord]
+
+
+class StepAnswers(TypedDict):
+    form: dict[str, Any]
+    """the answers to the `form` of the item's step"""
+    revision: NotRequired[int | None]
+    """the revision that you have read. The response is 422 if there is a newer one"""
+    official: NotRequired[Official | None]
+    """for a department's own system (scope `cases:work`), which has to send it: the official who has done this
+    there. The system may then do what an officer may, on the cases that are assigned to it. For any other
+    case the answer is 403"""
 
 
 class StatedField(TypedDict):
@@ -1332,6 +1374,34 @@ class Api(Caller):
         applicant never sees it."""
         return self.request(
             "POST", f"/cases/{_part(number)}/notes", body, headers={"idempotency-key": idempotency_key or str(uuid4())}
+        )
+
+    def list_step_records(self, number: str, *, purpose: str | None = None) -> StepRecords:
+        """Read the answers and files of a case's steps, the oldest first. Those of staff are internal, like notes."""
+        return self.request("GET", f"/cases/{_part(number)}/steps", query={"purpose": purpose})
+
+    def save_step_record(self, number: str, step: str, body: StepAnswers) -> None:
+        """For staff, and the department's own system that has the case: fill in the form of the current step, or
+        replace its answers. The response is 409 for any other step."""
+        return self.request("PUT", f"/cases/{_part(number)}/steps/{_part(step)}/record", body)
+
+    def upload_step_file(
+        self,
+        number: str,
+        step: str,
+        name: str,
+        content: bytes,
+        *,
+        official_id: str | None = None,
+        official_name: str | None = None,
+    ) -> File:
+        """Add a file to the current step: at most ten of PDF, OFD, a picture, DOCX or XLSX, each up to 20 MB.
+        `DELETE /documents/{file}` removes it until the step ends."""
+        return self.upload(
+            f"/cases/{_part(number)}/steps/{_part(step)}/files",
+            name,
+            content,
+            fields={"official_id": official_id, "official_name": official_name},
         )
 
     def download_result(

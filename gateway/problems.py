@@ -237,6 +237,7 @@ among the exception's arguments."""
 
 _DETAIL_OF_NEED = {
     errors.SECOND_OFFICER: "problem.second-officer",
+    errors.ANOTHER_OFFICER: "problem.another-officer",
     errors.ASSIGNMENT: "problem.not-assigned",
     errors.APPLICANT: "problem.only-applicant",
 }

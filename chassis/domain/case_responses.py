@@ -52,6 +52,7 @@ class CaseView(TypedDict):
     papers: str | None
     appointment_on: str | None
     awaits_applicant: NotRequired[bool]
+    step_ends_from: NotRequired[str]
     # whom the case is about
     named: NotRequired[str | None]
     # for staff and departments' systems
@@ -193,13 +194,36 @@ class DocumentsView(TypedDict):
     waived: NotRequired[list[str]]
 
 
+class StepRecordView(TypedDict):
+    """The answers and files of one pass through a step. While it `is_incomplete`, the step cannot end."""
+
+    step: str
+    form: dict[str, Any] | None
+    revision: int
+    saved_at: str | None
+    author_name: str | None
+    files: list[AttachmentView]
+    removable: list[str]
+    may_change: bool
+    is_incomplete: bool
+
+
+class StepRecordList(TypedDict):
+    """The response of `get_step_records`."""
+
+    items: list[StepRecordView]
+
+
 class StepsView(TypedDict):
     """The `current` step of a case, whether it `is_awaited` from the applicant now, and all steps `of_applicant` in
-    which a case waits."""
+    which a case waits. Only items with rules for steps have the rest; `is_barred` is about the reader."""
 
     current: str
     is_awaited: bool
     of_applicant: list[str]
+    records: NotRequired[list[StepRecordView]]
+    is_too_early: NotRequired[bool]
+    is_barred: NotRequired[bool]
 
 
 class CallView(TypedDict):

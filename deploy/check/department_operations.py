@@ -43,6 +43,7 @@ OTHERS: Final = frozenset(
             "download_sealed_result",
         ),
         *("upload_result_file", "remove_result_file", "download_result_file"),
+        *("list_step_records", "save_step_record", "upload_step_file"),
         *("list_evidence", "list_requests", "get_request", "answer"),
     }
 )

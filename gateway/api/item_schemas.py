@@ -91,6 +91,12 @@ class ItemStep(BaseModel):
     )
     actions: list[str] | None = None
     delegates: list[str] | None = None
+    min_days: int | None = Field(default=None, description="the fewest days for this step, in the item's unit")
+    another_officer: bool | None = Field(
+        default=None, description="who has ended the previous step cannot end this one"
+    )
+    form: dict[str, Any] | None = Field(default=None, description="the JSON Schema of what staff record in this step")
+    files: dict[str, Any] | None = Field(default=None, description="what is uploaded in it: `name`, `hint`, `optional`")
 
 
 class Granted(BaseModel):

@@ -49,6 +49,7 @@ from gateway.pages.casework import (
     consultations,
     declaration_checks,
     second_officer_confirmation,
+    step_page,
     undo_entry,
 )
 from gateway.pages.city.routes import ROUTERS as CITY
@@ -115,7 +116,7 @@ from gateway.web import download_fallback
 ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages, each with the path prefix of its routes."""
 
-OF_CASES = (detail, case_actions, corrections, move_or_delete_file)
+OF_CASES = (detail, case_actions, corrections, move_or_delete_file, step_page)
 FILING = (begin, quick_filing, task_list, autosave, questions, documents, review)
 
 

@@ -25,7 +25,7 @@ UPLOADS = re.compile(
     r"|/department/items/[^/]+/forms"
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
-    r"|/api/v1/cases/[^/]+/result/file"
+    r"|/api/v1/cases/[^/]+/(result/file|steps/[^/]+/files)"
     r"|/operator/city/workbook(/import)?"
 )
 """Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
@@ -33,6 +33,7 @@ themselves."""
 WITH_PICTURES = re.compile(
     r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+|/operator/city"
     r"|(/app|/hall)?/cases/[^/]+/(actions|notes)"
+    r"|(/app|/hall|/hall/visit)?/cases/[^/]+/steps/[^/]+"
 )
 """Matches the pages whose form may contain pictures or a result file. The limit for larger requests only applies there
 if the form really contains files."""

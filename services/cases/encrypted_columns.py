@@ -30,6 +30,7 @@ _FILES = table(
 )
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_STEPS = table("step_records", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
@@ -46,6 +47,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
+    EncryptedColumn(_STEPS, "content", "id", encryption.STEPS, associated_data=_by_id),
     EncryptedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, associated_data=_by_id),
     EncryptedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, associated_data=_by_id),
     # needed only until the registry has responded

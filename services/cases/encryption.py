@@ -15,6 +15,7 @@ FILES: Final = "onehall.cases.files"
 RESULTS: Final = "onehall.cases.results"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
+STEPS: Final = "onehall.cases.step-records"
 QUESTIONS: Final = "onehall.cases.registry-questions"
 """These constants are the key purposes. What is encrypted for one purpose can only be decrypted for the same
 purpose."""
@@ -51,6 +52,7 @@ class Ciphers:
     results: DataCipher
     evidence: DataCipher
     addresses: DataCipher
+    steps: DataCipher
     questions: DataCipher
     """The cipher for queries to evidence registries."""
     answers: AnswerHashes
@@ -65,6 +67,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         results=DataCipher(key, RESULTS, other_key),
         evidence=DataCipher(key, EVIDENCE, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),
+        steps=DataCipher(key, STEPS, other_key),
         questions=DataCipher(key, QUESTIONS, other_key),
         answers=AnswerHashes(key, other_key),
     )

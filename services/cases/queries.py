@@ -14,6 +14,7 @@ from chassis.domain.case_responses import (
     History,
     HistoryEntry,
     StaffFields,
+    StepRecordList,
     StepsView,
 )
 from contracts import access
@@ -52,11 +53,19 @@ from services.cases.results import photos
 from services.cases.results import queries as result_queries
 from services.cases.second_officer_confirmation import queries as confirmation_queries
 from services.cases.standard_texts import queries as standard_texts
+from services.cases.step_records.queries import records_for
 from services.cases.transaction import Transaction
 from services.cases.undo_entry.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
 from services.cases.workflow import actions as workflow_actions
-from services.cases.workflow import correction_history, one_step_decision_path, requested_rows, roles, states
+from services.cases.workflow import (
+    correction_history,
+    one_step_decision_path,
+    requested_rows,
+    roles,
+    states,
+    step_rules,
+)
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.correction_history import Request
@@ -111,6 +120,14 @@ def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> dict
         raise NotPermitted("list_notes")
     access_log.log_access(tx, case, access.CASE, purpose)
     return {"items": notes.notes_for(tx, case)}
+
+
+def get_step_records(tx: Transaction, number: str, purpose: str | None = None) -> StepRecordList:
+    """Return the answers and files of a case's steps. The access is logged if the reader is not the applicant."""
+    case = _require_visible(tx, number).case
+    access_log.log_access(tx, case, access.CASE, purpose)
+    attached = attachments.list_of_case(tx.session, tx.ciphers.files, number)
+    return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached)}
 
 
 def get_version(tx: Transaction, number: str) -> int:
@@ -172,7 +189,7 @@ def get_case_file(
         "crossing": cross_region_view(case, history, tx.places),
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
-        "steps": _steps(case, item.procedure),
+        "steps": _steps(tx, case, item.procedure, attached),
         **_for_staff(tx, found, item, actions, names, language),
     }
     if case_opinions:
@@ -198,12 +215,18 @@ def get_case_file(
     return file
 
 
-def _steps(case: Case, procedure: Procedure) -> StepsView:
-    return {
+def _steps(tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment]) -> StepsView:
+    view: StepsView = {
         "current": procedure.step(case.step, case.status).code,
         "is_awaited": procedure.awaited(case.step, case.status) is not None,
         "of_applicant": [step.code for step in procedure.steps.values() if procedure.waits(step)],
     }
+    if procedure.has_step_rules:
+        is_open = case.status in states.OPEN
+        view["records"] = records_for(tx, case, procedure, attached)
+        view["is_too_early"] = is_open and step_rules.is_too_early(case, tx.now)
+        view["is_barred"] = is_open and step_rules.is_barred(tx.actor.hand, case, procedure)
+    return view
 
 
 class _Correctable(TypedDict, total=False):
@@ -308,6 +331,7 @@ def _for_staff(
         }
     choices = workflow_actions.choices(case, item.procedure)
     colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
+    colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
     return {
         "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
         "notes": notes.notes_for(tx, case) if found.has_notes else [],

@@ -75,6 +75,7 @@ from services.cases.results.service import ResultEntrypoints
 from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.sources import store as sources
 from services.cases.standard_texts.service import StandardTextEntrypoints
+from services.cases.step_records.commands import save_step_record
 from services.cases.undo_entry.service import UndoEntrypoints
 from services.cases.webhooks.service import WebhookEntrypoints
 from services.cases.workflow import roles
@@ -434,6 +435,8 @@ class CasesService(
 
     add_note = rpc_in_transaction(notes.add_note)
     list_notes = rpc_in_transaction(queries.list_notes)
+    get_step_records = rpc_in_transaction(queries.get_step_records)
+    save_step_record = rpc_in_transaction(save_step_record)
     save_own_name = rpc_in_transaction(assignable_officers.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
 

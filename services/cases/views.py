@@ -15,7 +15,7 @@ from services.cases.catalogue.model import Catalogue
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import answer_day, due_state
 from services.cases.workflow.roles import is_partner, system_of
-from services.cases.workflow.states import STAFF
+from services.cases.workflow.states import OPEN, STAFF
 
 
 def case_view(case: Case, catalogue: Catalogue) -> CaseView:
@@ -46,6 +46,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
     }
     if case.awaits_applicant:
         view["awaits_applicant"] = True
+    if case.step_ends_from and case.status in OPEN:
+        view["step_ends_from"] = case.step_ends_from.isoformat()
     return view
 
 

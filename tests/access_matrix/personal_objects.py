@@ -39,7 +39,7 @@ class PersonalObjects:
         self._asked_for: list[str] = []
 
     def case(self) -> Parameters:
-        return {"number": self._file(), "document": DOCUMENT, "sequence": "1"}
+        return {"number": self._file(), "document": DOCUMENT, "sequence": "1", "step": "accept"}
 
     def case_to_correct(self) -> Parameters:
         number = self._file()

@@ -88,6 +88,9 @@ routes:
   POST /api/v1/cases/assignments: {names: case, may: officers officer-elsewhere other-officer, sends: {to: [x]}}
   GET /api/v1/cases/{number}/notes: {names: case, may: clerks officers}
   POST /api/v1/cases/{number}/notes: {names: case, may: clerks officers system, sends: {text: ""}}
+  GET /api/v1/cases/{number}/steps: {names: case}
+  PUT /api/v1/cases/{number}/steps/{step}/record: {names: case, may: applicant clerk officers system, sends: {form: {}}}
+  POST /api/v1/cases/{number}/steps/{step}/files: {names: case, may: applicant clerk officers system, sends: {file: scan.txt}}
   GET /api/v1/cases/{number}/documents: {names: case}
   POST /api/v1/cases/{number}/documents: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /api/v1/cases/{number}/declarations: {names: case, may: applicant, sends: {declarations: [x]}}
@@ -196,6 +199,8 @@ routes:
 
   GET /cases/{number}: {names: case result asked-case, tells: whom-to-ask}
   POST /cases/{number}/actions: {names: case, sends: {action: x}, tells: whom-to-ask}
+  GET /cases/{number}/steps/{step}: {names: case}
+  POST /cases/{number}/steps/{step}: {names: case}
   POST /cases/{number}/notes: {names: case, may: clerks officers}
   POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}

@@ -102,7 +102,7 @@ class Appointment(Body):
 
 _DETAILS = {
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    "appointment",
+    *("appointment", "on_paper"),
 }
 
 
@@ -173,6 +173,11 @@ class CaseAction(Body):
         description="with `approve` and `accept_and_approve`: what the result says besides the applicant's answers,"
         " such as the refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that"
         " the result needs may be missing, and neither may its photo",
+    )
+
+    on_paper: bool | None = Field(
+        default=None,
+        description="with `finish_step`: staff have seen on paper what the step asks the applicant to upload",
     )
 
     official: Official | None = Field(default=None, description=OFFICIAL)
@@ -293,6 +298,9 @@ class Case(BaseModel):
         description="the number of the last entry in the history; also the version of the case, as in its `ETag`"
     )
     step: str | None = Field(description="the current step of the item's procedure")
+    step_ends_from: date | None = Field(
+        default=None, description="the first day on which a step with `min_days` may end"
+    )
     awaits_applicant: bool = Field(
         default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
     )

@@ -47,6 +47,7 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
         "history": [entry | _who(page, entry, file) for entry in entries if not tells_opinion(entry["event"])],
         "opinions": [entry | _who(page, entry, file) for entry in entries if tells_opinion(entry["event"])],
         "good_news": approval_banner_of(file, page.translate) if page.channel.name != "visit" else None,
+        "current_step": workflow_steps.current_of(file, page.translate),
         "way": _progress(file, page),
         "ahead": _ahead(file, page),
         "result": file["result"],

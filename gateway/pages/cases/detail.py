@@ -15,7 +15,14 @@ from chassis.domain.case_responses import CaseFile, CaseView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.certificates.texts import in_words
-from gateway.pages.cases import action_forms, applicant_view, approval_fields, progress_by_code, staff_view
+from gateway.pages.cases import (
+    action_forms,
+    applicant_view,
+    approval_fields,
+    progress_by_code,
+    staff_view,
+    step_records,
+)
 from gateway.pages.cases.next_step import is_replaced
 from gateway.pages.documents import declarations, evidence
 from gateway.pages.documents.attachments import (
@@ -84,6 +91,7 @@ async def show_page(
         "fault_at": error_at,
         "faults": errors,
         "was_granted": in_words((file["result"] or {}).get("granted", ()), page.translate),
+        "step_rules": file.get("steps", {}),
         "is_replaced": is_replaced(file),
         "evidence": evidence.described(file, page),
         **await _rating(page, file),
@@ -132,6 +140,7 @@ def documents_context(
         "is_open": is_open,
         # after the end of a case, no document is missing: the applicant may have shown one at the counter
         "documents": [each for each in documents if is_open or each["files"]],
+        "step_records": step_records.records_of(file, page),
         "documents_at": f"{page.channel.base}/cases/{case['number']}",
         "may_attach": may_attach,
         "may_remove": False,

@@ -96,7 +96,10 @@ def _confirm(shown: Shown) -> NextStep | None:
     if step is None or "finish_step" not in shown.file["actions"]:
         return None
     text, button = (shown.translate(key, step=step.name) for key in ("step.yours", "step.confirm"))
-    return NextStep(text, button, note=workflow_steps.instructions_of(shown.file), action="finish_step")
+    note = workflow_steps.instructions_of(shown.file)
+    if step.files_name:
+        text = shown.translate("step.yours-with-file", step=step.name, name=step.files_name)
+    return NextStep(text, button, note=note, action="finish_step")
 
 
 def _review_evidence(shown: Shown) -> NextStep | None:

@@ -22,6 +22,7 @@ from gateway.pages.cases import (
     result_file,
     second_officer_panel,
     status_text,
+    step_records,
     workflow_steps,
     worklist,
 )
@@ -71,7 +72,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     # without the photo or an answer, the page offers to ask for it and not to approve the case
     lost = _lost_basis(file)
     unanswered = _unanswered(file, correction, page)
-    hidden = ("approve", "accept_and_approve") if photo or lost or unanswered else ()
+    hidden = step_records.blocked_actions(file) or (approval_fields.APPROVALS if photo or lost or unanswered else ())
     may_approve = not hidden and ("approve" in actions or "accept_and_approve" in decisions)
     begins_with = _first_button(file, hidden)
     is_at_work = bool(file["assigned"] or file.get("opinions"))
@@ -99,7 +100,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "refuses_by": next((each for each in refusal_confirmation.REFUSING if each in (*actions, *decisions)), ""),
         "leads_on": is_officer,
         "texts": file.get("texts", ()),
-        "forms": action_forms.forms_of(file, page.translate, posted),
+        "forms": [each for each in action_forms.forms_of(file, page.translate, posted) if each.name not in hidden],
         "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
         "plain": [each for each in action_forms.PLAIN if each in actions and each not in shown_elsewhere],
         "photo": photo,

@@ -20,13 +20,18 @@ class CurrentStep:
 
     name: str
     is_awaited: bool
+    files_name: str = ""
 
 
 def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
     """Return the current step. Return `None` if the case has ended, or if its item names no steps."""
     name = _name_of(_current(file), file, translate)
     is_awaited = file.get("steps", {}).get("is_awaited", False)
-    return CurrentStep(name, is_awaited) if name and file["case"]["status"] in OPEN else None
+    asked = (
+        each["files"] for each in file["item"].get("steps", ()) if "files" in each and each["code"] == _current(file)
+    )
+    files_name = next((translate.pick(each["name"]) for each in asked), "")
+    return CurrentStep(name, is_awaited, files_name) if name and file["case"]["status"] in OPEN else None
 
 
 def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:

@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import CaseFile
 from contracts.clock_entries import BY_CLOCK
 from contracts.errors import (
+    ANOTHER_OFFICER,
     ActionNotAllowed,
     CaseChanged,
     CorrectionAlreadyRequested,
@@ -163,7 +164,8 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
             return await second_officer_confirmation.ask(
                 page, number, action, note, versions=evidence.version_in(posted)
             )
-        return await show_page(page, number, 403, page.translate("case.action-not-yours"), posted=posted)
+        why = "problem.another-officer" if ANOTHER_OFFICER in error.args else "case.action-not-yours"
+        return await show_page(page, number, 403, page.translate(why), posted=posted)
     except InvalidInput as error:
         return await _ask_for_more(page, number, action, posted, error)
     return await _redirect_after_action(page, number, action, posted)

@@ -90,7 +90,7 @@ def described(
                 "is_declared": code in declared_codes,
                 "is_seen": code in found["seen"],
                 "is_handed_in": any(each["status"] in HANDED_IN for each in files),
-                "files": [_file(each, page) for each in files],
+                "files": [describe_file(each, page) for each in files],
                 "takes": _accepted_files_text(by_code[code], page.translate),
                 "is_picture": takes_pictures(by_code[code]["types"]),
                 "is_printed": code == printed,
@@ -131,7 +131,7 @@ def brought_later(found: DocumentsView, names: dict[str, str]) -> list[str]:
     return [names.get(code, code) for code in later] if set(later) == set(found["missing"]) else []
 
 
-def _file(file: AttachmentView, page: Page) -> dict[str, Any]:
+def describe_file(file: AttachmentView, page: Page) -> dict[str, Any]:
     error = page.translate(f"rule.file.{file['fault']}") if file["fault"] in FAULTS else ""
     percent = 100 * file["received"] // file["length"] if file["length"] else 0
     name = file["name"] or page.translate("document.name-lost")

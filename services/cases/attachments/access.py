@@ -10,10 +10,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts.actors import Actor, Mandate
-from contracts.errors import ASSIGNMENT, InvalidInput, NotFound, NotPermitted
+from contracts.errors import ASSIGNMENT, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import draft_access
 from services.cases import store as case_store
-from services.cases.attachments import result_file, store
+from services.cases.attachments import result_file, step_files, store
 from services.cases.attachments.domain import Attachment
 from services.cases.case_number import is_case_number
 from services.cases.joint_parts import domain as joint_rules
@@ -47,6 +47,8 @@ class UploadTarget:
     answers: int | None = None
     system: str | None = None
     is_result: bool = False
+    step_document: str | None = None
+    is_by_office: bool = False
 
 
 def require_target(tx: Transaction, target: object) -> UploadTarget:
@@ -54,6 +56,7 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Raise `NotFound` unless the draft or case
     belongs to the actor or to the person for whom they act. `{"result": number}` is the result file of a case.
+    `{"number": number, "step": code}` is a step of a case.
     """
     match target:
         case {"draft": draft, **others} if not others:
@@ -64,8 +67,21 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
             return _joint(tx, number)
         case {"result": number, **others} if not others:
             case = result_file.lock_to_change(tx, number)
-            return UploadTarget(tx.actor.subject, case.item, case.item_version, number=case.number, is_result=True)
+            return UploadTarget(
+                tx.actor.subject, case.item, case.item_version, number=case.number, is_result=True, is_by_office=True
+            )
+        case {"number": str(number), "step": str(step), **others} if not others:
+            return _step(tx, number, step)
     raise InvalidInput([{"pointer": "/target", "rule": "type", "value": "object"}])
+
+
+def _step(tx: Transaction, number: str, code: str) -> UploadTarget:
+    case, step = step_files.lock_to_change(tx, number, code)
+    if not step.takes_files:
+        raise ActionNotAllowed("attach", case.status)
+    is_applicants = tx.actor.subject == case.applicant or roles.has_filed(tx.actor, case)
+    upload_target = UploadTarget(tx.actor.subject, case.item, case.item_version, number=number)
+    return replace(upload_target, step_document=step_files.document_for(case, code), is_by_office=not is_applicants)
 
 
 def _draft(tx: Transaction, draft: object) -> UploadTarget:
@@ -163,7 +179,8 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
     """
     if attachment.added_by is not None:
         system = roles.system_of(attachment.added_by) or attachment.added_by
-        is_uploader = attachment.is_result and roles.is_staff(tx.actor) and tx.actor.subject == attachment.added_by
+        is_reserved = attachment.is_result or attachment.is_of_step
+        is_uploader = is_reserved and roles.is_staff(tx.actor) and tx.actor.subject == attachment.added_by
         if is_uploader or (tx.actor.is_case_system and tx.actor.client == system):
             return attachment
         raise NotFound("attachment", attachment.id)

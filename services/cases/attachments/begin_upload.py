@@ -123,7 +123,7 @@ def _new_attachment(tx: Transaction, upload_target: UploadTarget, document: str,
         expires_at=tx.now + domain.RESUMABLE_FOR,
         joint=upload_target.joint,
         answers=upload_target.answers,
-        added_by=tx.actor.subject if upload_target.is_result else upload_target.system,
+        added_by=tx.actor.subject if upload_target.is_by_office else upload_target.system,
     )
 
 

@@ -22,7 +22,7 @@ from contracts.errors import (
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
 from services.cases import store as case_store
 from services.cases import validation
-from services.cases.attachments import blank_form_store, domain, joint_documents, result_file, store
+from services.cases.attachments import blank_form_store, domain, joint_documents, result_file, step_files, store
 from services.cases.attachments.access import (
     UploadTarget,
     require,
@@ -86,9 +86,8 @@ def save_part(
     if len(attachment.parts) >= domain.MAX_PARTS:
         raise InvalidInput([validation.field_error("/file", "file.parts", domain.MAX_PARTS)])
     is_complete = is_last or received == attachment.length
-    if is_complete and attachment.is_result:
-        # this also refuses the file if the case was decided during the upload
-        result_file.remove_pending(tx, attachment.number or "")
+    if is_complete:
+        _admit(tx, attachment)
     parts = (*attachment.parts, (domain.require_part(part), length)) if length else attachment.parts
     attachment = replace(
         attachment,
@@ -104,6 +103,15 @@ def save_part(
     if outcome is not None and is_complete:
         attachment = _check(tx, attachment, outcome)
     return to_check_view(attachment, document)
+
+
+def _admit(tx: Transaction, attachment: Attachment) -> None:
+    """Refuse a file of a result or a step if the case has moved on during the upload. A result file replaces the one
+    before it."""
+    if attachment.is_result:
+        result_file.remove_pending(tx, attachment.number or "")
+    elif attachment.is_of_step:
+        step_files.require_changeable(tx, attachment)
 
 
 def save_checked(tx: Transaction, attachment_id: str, outcome: dict[str, Any]) -> AttachmentView:
@@ -126,8 +134,13 @@ def save_checked(tx: Transaction, attachment_id: str, outcome: dict[str, Any]) -
 
 def delete_attachment(tx: Transaction, attachment_id: str) -> None:
     """Delete an attachment. A file that was submitted with a case can be deleted only if it is incomplete or was
-    refused."""
-    attachment = require_mine(tx, require(tx, attachment_id, for_update=True))
+    refused. A file of a step can be deleted until the step ends."""
+    attachment = require(tx, attachment_id, for_update=True)
+    if attachment.is_of_step and attachment.status != domain.UPLOADING:
+        step_files.require_changeable(tx, attachment)
+        store.abandon(tx.session, attachment.id)
+        return
+    require_mine(tx, attachment)
     if attachment.answers is not None and attachment.number is not None:
         # the answer may be submitted at this moment: after it, the file is no longer the applicant's own
         case_store.lock_case(tx.session, attachment.number)
@@ -289,6 +302,8 @@ def list_existing(tx: Transaction, upload_target: UploadTarget) -> list[Attachme
 def require_document(tx: Transaction, upload_target: UploadTarget, code: object) -> Document:
     if upload_target.is_result:
         return domain.RESULT_RULES
+    if upload_target.step_document:
+        return domain.rules_of_step(upload_target.step_document)
     item = tx.item(upload_target.item, upload_target.item_version)
     documents = domain.documents_of(joint_documents.described(tx.catalogue, item))
     if upload_target.joint is not None:
@@ -322,6 +337,8 @@ def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, 
 def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]) -> dict[str, Document]:
     if attachment.is_result:
         return {attachment.document: domain.RESULT_RULES}
+    if attachment.is_of_step:
+        return {attachment.document: domain.rules_of_step(attachment.document)}
     if attachment.joint is not None:
         return _of_joint(tx, attachment.joint)
     return domain.documents_of(joint_documents.described(tx.catalogue, tx.item(*item)))

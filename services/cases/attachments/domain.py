@@ -56,6 +56,8 @@ DEPARTMENT: Final = "department"
 
 ISSUED_RESULT: Final = "_issued"
 """The document code of a result file after the approval."""
+STEP_PREFIX: Final = "_step."
+"""Begins the document code of a file that belongs to a step (`step_files`)."""
 
 MAX_NAME: Final = 200
 # these characters break lines or are not printable; unusual spaces are allowed, because some systems put them into
@@ -105,6 +107,10 @@ class Attachment:
         return self.document in (RESULT_DOCUMENT, ISSUED_RESULT)
 
     @property
+    def is_of_step(self) -> bool:
+        return self.document.startswith(STEP_PREFIX)
+
+    @property
     def extension(self) -> str:
         return self.name.rpartition(".")[2].lower() if "." in self.name else ""
 
@@ -148,6 +154,10 @@ class Document:
 RESULT_RULES: Final = Document.of(
     {"code": RESULT_DOCUMENT, "accept": RESULT_TYPES, "required": False, "source": DEPARTMENT}
 )
+
+
+def rules_of_step(code: str) -> Document:
+    return replace(RESULT_RULES, code=code)
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,6 +228,8 @@ def require_quota(document: Document, existing: Iterable[Attachment], length: in
     counted = [each for each in existing if each.status in COUNTED and not each.is_result]
     if sum(each.document == document.code for each in counted) >= document.max_files:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
+    # the application and the steps have a quota each, so that neither can use up the other's
+    counted = [each for each in counted if each.is_of_step == document.code.startswith(STEP_PREFIX)]
     if len(counted) >= MAX_FILES:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MAX_FILES}])
     # large pictures are made smaller after their upload, so no file counts with more than the largest size that is

@@ -8,7 +8,7 @@ from contracts import access as access_terms
 from contracts.errors import ActionNotAllowed, NotFound
 from services.cases import access_log
 from services.cases import store as case_store
-from services.cases.attachments import access, domain, result_file, store
+from services.cases.attachments import access, domain, result_file, step_files, store
 from services.cases.attachments.domain import Attachment
 from services.cases.attachments.views import to_check_view
 from services.cases.joint_parts import store as joint_store
@@ -53,6 +53,10 @@ def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None
         raise NotFound("attachment", attachment.id)
     if attachment.is_result and not result_file.may_read(tx.actor, case):
         raise NotFound("attachment", attachment.id)
+    if attachment.is_of_step:
+        step = tx.item(case.item, case.item_version).procedure.steps[step_files.key_of(attachment)[1]]
+        if not step_files.may_read(tx.actor, case, step):
+            raise NotFound("attachment", attachment.id)
     access_log.log_access(tx, case, access_terms.DOCUMENT, purpose)
 
 

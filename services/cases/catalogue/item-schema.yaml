@@ -195,6 +195,33 @@ properties:
               - delegate
         # departments that the step may be passed to
         delegates: {type: array, maxItems: 10, uniqueItems: true, items: {$ref: "#/$defs/code"}}
+        # it cannot be completed before so many whole days have passed, in the item's unit
+        min_days: {type: integer, minimum: 1, maximum: 366}
+        # whoever has ended the previous step of staff cannot end this one
+        another_officer: {type: boolean}
+        # what staff fill in before they complete it
+        form:
+          type: object
+          required: [type, additionalProperties, required, properties]
+          properties:
+            type: {const: object}
+            additionalProperties: {const: false}
+            x-order: {$ref: "#/$defs/names"}
+            properties:
+              type: object
+              minProperties: 1
+              maxProperties: 30
+              propertyNames: {pattern: "^[a-z][a-z0-9_]{0,39}$"}
+              additionalProperties: {$ref: "#/$defs/field"}
+        # what is uploaded before it is completed, such as photos or a receipt
+        files:
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties:
+            name: {$ref: "#/$defs/languages"}
+            hint: {$ref: "#/$defs/languages"}
+            optional: {type: boolean}
         # the first step is the start, one without a next step is an end
         next: {type: array, maxItems: 10, uniqueItems: true, items: {$ref: "#/$defs/code"}}
   result:

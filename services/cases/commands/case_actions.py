@@ -38,6 +38,7 @@ from services.cases.results.domain import REVOKED
 from services.cases.results.granted_fields import require_granted
 from services.cases.second_officer.domain import REOPEN
 from services.cases.second_officer.requirement import end_request, require_second_officer
+from services.cases.step_records.commands import require_record
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
 from services.cases.workflow import action_context, action_details, actions, requested_rows, states
@@ -84,6 +85,7 @@ def act_on_case(
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
         )
+        require_record(tx, case, item.procedure, action, on_paper=parsed.on_paper)
         _require_known(tx, change, action, parsed, text)
         if action == "assign":
             change = assignable_officers.assigned_to_colleague(tx, change)

@@ -27,7 +27,7 @@ from contracts.events import (
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.document_matching import in_words, received
 from services.cases.legacy_import.legacy_case import LegacyCase, Pause, is_redundant
-from services.cases.workflow import deadlines, states, undelivered_request_hold
+from services.cases.workflow import deadlines, states, step_rules, undelivered_request_hold
 from services.cases.workflow.actions import begun
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import Rules
@@ -135,7 +135,8 @@ def _accepted(case: Case, legacy: LegacyCase, procedure: Procedure, calendar: Ca
     case = replace(
         case, status=states.ACCEPTED, step=step.code, handler=handler_of(case, procedure.department_of(step))
     )
-    case = replace(case, **deadlines.started(case, step, procedure, calendar, at))
+    ends_from = step_rules.earliest_end(step, procedure, calendar, at)
+    case = replace(case, step_ends_from=ends_from, **deadlines.started(case, step, procedure, calendar, at))
     promised = add_days(calendar, day_of(legacy.promised), 0) if legacy.promised else None
     if promised and case.clock_from and promised >= case.clock_from:
         case = _with_days(case, count_days(calendar, case.clock_from, promised, procedure.unit), procedure, calendar)

@@ -12,7 +12,7 @@ from services.cases.casework import assignable_officers, staff_notifications
 from services.cases.lists import officers, worklist
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
-from services.cases.workflow import actions
+from services.cases.workflow import actions, step_rules
 from services.cases.workflow.action_context import NO_DETAILS, Details
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.permissions import ANY_VERSION, Versions
@@ -56,7 +56,7 @@ def assign_cases(
         if case is not None and case.assignee in given:
             continue
         # take the colleague who has been given the fewest cases so far
-        possible = (each for each in colleagues if each in takers[number])
+        possible = (each for each in colleagues if each in takers[number] and not _is_barred(tx, each, case))
         taker = min(possible, key=lambda each: len(given[each]), default=None)
         is_system = takers[number].get(taker or "", False)
         change = _assign(tx, case, taker, read, is_system) if case is not None and taker is not None else None
@@ -67,6 +67,10 @@ def assign_cases(
     for account, changes in given.items():
         staff_notifications.notify_bulk_assignment(tx.session, account, changes)
     return {"given": {account: len(changes) for account, changes in given.items()}, "left": left, "next": next_cursor}
+
+
+def _is_barred(tx: Transaction, account: str, case: Case | None) -> bool:
+    return case is not None and step_rules.is_barred(account, case, tx.item(case.item, case.item_version).procedure)
 
 
 def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: bool) -> Change | None:

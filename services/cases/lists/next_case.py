@@ -13,6 +13,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
+from chassis.domain.working_days import day_of
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_number import is_case_number
@@ -30,6 +31,7 @@ _NEXT: Final = " UNION ALL ".join(
     f"(SELECT number, due_on, sequence FROM cases WHERE {whose} AND status IN ({_OPEN})"  # noqa: S608
     " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
     f" AND (assignee IS NULL OR assignee = :me) AND {cases.NOT_OWN}"
+    " AND (barred_officer IS NULL OR barred_officer <> :me) AND (step_ends_from IS NULL OR step_ends_from <= :today)"
     " AND (advisers IS NULL OR :adviser = ANY (string_to_array(advisers, ' ')))"
     " AND NOT EXISTS (SELECT FROM case_reservations AS kept WHERE kept.number = cases.number"
     " AND kept.sequence = cases.sequence AND kept.officer <> :me AND kept.until > :now)"
@@ -108,4 +110,5 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
     who = {"department": tx.actor.department, "me": tx.actor.subject, "area": area_of(tx.actor)}
     who["adviser"] = roles.party_of(str(tx.actor.department), tx.actor.subject)
-    return {**who, "represents": list(tx.actor.represents), "now": tx.now, "due_on": due_on, "number": number}
+    when = {"now": tx.now, "today": day_of(tx.now)}
+    return {**who, **when, "represents": list(tx.actor.represents), "due_on": due_on, "number": number}

@@ -316,6 +316,9 @@ CREATE TABLE cases (
     reach text,
     agents text,
     is_identified boolean DEFAULT false NOT NULL,
+    step_sequence integer,
+    step_ends_from date,
+    barred_officer text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1036,6 +1039,17 @@ CREATE TABLE standard_texts (
     changed_by text NOT NULL
 );
 
+CREATE TABLE step_records (
+    id uuid NOT NULL,
+    number text NOT NULL,
+    step text NOT NULL,
+    step_sequence integer NOT NULL,
+    revision integer NOT NULL,
+    author text NOT NULL,
+    saved_at timestamp with time zone NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE subscriptions (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     owner text NOT NULL,
@@ -1129,7 +1143,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0091');
+INSERT INTO alembic_version VALUES ('0092');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1421,6 +1435,12 @@ ALTER TABLE ONLY staff_posts
 
 ALTER TABLE ONLY standard_texts
     ADD CONSTRAINT standard_texts_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY step_records
+    ADD CONSTRAINT step_records_number_step_sequence_step_key UNIQUE (number, step_sequence, step);
+
+ALTER TABLE ONLY step_records
+    ADD CONSTRAINT step_records_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY subscriptions
     ADD CONSTRAINT subscriptions_pkey PRIMARY KEY (id);
@@ -1733,6 +1753,9 @@ ALTER TABLE ONLY results
 
 ALTER TABLE ONLY second_officer_requests
     ADD CONSTRAINT second_officer_requests_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY step_records
+    ADD CONSTRAINT step_records_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY subscriptions
     ADD CONSTRAINT subscriptions_agreement_fkey FOREIGN KEY (agreement) REFERENCES agreements(id);

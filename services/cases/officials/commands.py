@@ -22,6 +22,7 @@ from services.cases.officials.acting_as_officer import in_name_of
 from services.cases.results import commands as results
 from services.cases.second_officer import store as requests
 from services.cases.second_officer.domain import REOPEN, REVOKE, Request
+from services.cases.step_records import commands as step_records
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 from services.cases.workflow.permissions import Versions
@@ -71,6 +72,14 @@ def add_note_for_official(
     if not idempotency.is_repeated(tx, idempotency_key, "note", number, words, official):
         case = notes.save_note(official_tx, number, words)
         access_log.log_official_access(official_tx, case.applicant, number)
+
+
+def save_step_record_for_official(
+    tx: Transaction, number: str, step: str, form: object, revision: int | None, official: object
+) -> None:
+    official_tx = in_name_of(tx, official)
+    case = step_records.save(official_tx, number, step, form, revision)
+    access_log.log_official_access(official_tx, case.applicant, number)
 
 
 def revoke_result_for_official(

@@ -11,3 +11,4 @@ class OfficialEntrypoints(CasesBase):
     add_note_for_official = rpc_in_transaction(commands.add_note_for_official)
     revoke_result_for_official = rpc_in_transaction(commands.revoke_result_for_official)
     hand_in_for_official = rpc_in_transaction(commands.hand_in_for_official)
+    save_step_record_for_official = rpc_in_transaction(commands.save_step_record_for_official)

@@ -84,6 +84,8 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
         if case.awaits_applicant:
             # gateways of the previous release do not know `step`, and offer nothing
             step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
+            if item.procedure.step(case.step, case.status).takes_files:
+                step["step_with_files"] = case.step
             yield _entry(tx, case, WAIT) | step | {"due": due_view(case)}
             continue
         correction_requests = requests_in(requests.get(case.number, ()))

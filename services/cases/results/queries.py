@@ -30,7 +30,7 @@ from services.cases.second_officer.domain import REOPEN, REVOKE
 from services.cases.second_officer.requirement import needs_second_officer
 from services.cases.transaction import Transaction
 from services.cases.workflow import actions as workflow_actions
-from services.cases.workflow import roles
+from services.cases.workflow import roles, step_rules
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.procedure import Procedure
@@ -52,6 +52,8 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
     """Return the actions on the case that the actor may do now, alone. A result that was revoked cannot be
     delivered."""
     actions = workflow_actions.allowed_actions(tx.actor, case, procedure, named)
+    if step_rules.is_too_early(case, tx.now):
+        actions = [each for each in actions if each not in step_rules.COMPLETING]
     if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
         actions.remove(REOPEN)
     if "deliver" in actions and store.is_revoked(tx.session, case.number):

@@ -69,7 +69,7 @@ class Details:
     be missing. `with_photo` says that a case is approved only if the photo that its certificate shows is there. `newer`
     says what happens to a certificate of a later application (`results.succession`). `granted` is what the result says
     besides the applicant's answers, or None if the actor does not know of it (`results.granting`). `appointment` is the
-    one for which a case is suspended.
+    one for which a case is suspended. `on_paper` says that staff have seen what a step asks the applicant to upload.
     """
 
     missing: tuple[Missing, ...] = ()
@@ -85,6 +85,7 @@ class Details:
     newer: str | None = None
     granted: Mapping[str, Any] | None = None
     appointment: Appointment | None = None
+    on_paper: bool = False
 
 
 NO_DETAILS: Final = Details()

@@ -23,7 +23,7 @@ MAX_COPIES: Final = 99
 MAX_VENUE: Final = 200
 
 _CODES: Final = ("reason", "to", "way", "region", "tracking")
-_OTHERS: Final = ("missing", "papers", "until", "seen", "with_photo", "newer", "granted", "appointment")
+_OTHERS: Final = ("missing", "papers", "until", "seen", "with_photo", "newer", "granted", "appointment", "on_paper")
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
 _TIME: Final = re.compile("([01][0-9]|2[0-3]):[0-5][0-9]")
@@ -53,6 +53,7 @@ def read(raw: object) -> Details:
         newer=_newer(raw.get("newer")),
         granted=_granted(raw.get("granted")),
         appointment=appointment(raw.get("appointment")),
+        on_paper=raw.get("on_paper") is True,
         **codes,
     )
 

@@ -43,6 +43,9 @@ class Case:
 
     `is_identified` says that the applicant's own ID card is not needed (`services.cases.prefilling.own_id`).
 
+    Only items with `step_rules` use these: `step_sequence` is the entry by which the case came to its step, and
+    `step_ends_from` the first day on which that may end. `barred_officer` has done the previous step of staff.
+
     `appointment_on` is the day of the site visit, the hearing or the like for which the case is suspended. The history
     has the rest of the appointment.
 
@@ -93,6 +96,9 @@ class Case:
     reach: str | None = None
     agents: str | None = None
     is_identified: bool = False
+    step_sequence: int | None = None
+    step_ends_from: date | None = None
+    barred_officer: str | None = None
 
     @property
     def is_with_system(self) -> bool:

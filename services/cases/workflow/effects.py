@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from contracts.actors import SYSTEM, Actor
-from services.cases.workflow import deadlines, states, undelivered_request_hold
+from services.cases.workflow import deadlines, states, step_rules, undelivered_request_hold
 from services.cases.workflow.action_context import ActionContext
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.event_details import details_of, facts_of
@@ -188,7 +188,7 @@ def _entered(context: ActionContext, code: str) -> dict[str, Any]:
     """
     step = context.procedure.steps[code]
     handler = handler_of(context.case, context.procedure.department_of(step))
-    return {"step": code} | handled_by(context.case, handler)
+    return {"step": code} | handled_by(context.case, handler) | step_rules.on_entering(context, step)
 
 
 def handled_by(case: Case, handler: str | None) -> dict[str, Any]:

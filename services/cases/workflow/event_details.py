@@ -87,6 +87,8 @@ def details_of(event: CaseEvent, context: ActionContext) -> dict[str, Any]:
     appointment = context.details.appointment if "appointment" in context.action.details else None
     besides = {"missing": missing, "papers": papers, "tracking": tracking, "seen": seen}
     besides |= {"reasons": reasons if missing else {}, "appointment": appointment.to_dict() if appointment else None}
+    if context.details.on_paper and isinstance(event, CaseStepFinished):
+        facts["on_paper"] = True
     return facts | region | {name: value for name, value in besides.items() if value}
 
 

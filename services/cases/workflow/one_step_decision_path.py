@@ -28,6 +28,10 @@ def actions_to(name: str, actor: Actor, case: Case, procedure: Procedure) -> lis
     """
     procedure, steps = procedure.at(case.department), list[str]()
     if is_allowed(actor, case, "accept", procedure, ()):
+        step = procedure.after_acceptance
+        needs_work = step.min_days or step.form or step.needs_files
+        if step.another_officer or (needs_work and DECISIONS[name] == "approve"):
+            return []
         steps.append("accept")
         case = _accepted(case, procedure)
     return [*steps, DECISIONS[name]] if is_allowed(actor, case, DECISIONS[name], procedure, ()) else []

@@ -7,6 +7,7 @@ from typing import Final
 
 from contracts.actors import Actor
 from contracts.errors import (
+    ANOTHER_OFFICER,
     ActionNotAllowed,
     CaseChanged,
     CorrectionAlreadyRequested,
@@ -16,7 +17,7 @@ from contracts.errors import (
     ServiceError,
     VersionNeeded,
 )
-from services.cases.workflow import states
+from services.cases.workflow import states, step_rules
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.procedure import Procedure
@@ -99,9 +100,10 @@ def error_by_state(
         return ActionNotAllowed(name, case.status)
     if name == "request_correction" and case.asked_at is not None and not named:
         return CorrectionAlreadyRequested(case.number)
-    if action.is_work and not is_applicants(actor_roles) and not _is_free_for(actor, case, actor_roles):
+    if action.is_work and not is_applicants(actor_roles) and not is_free_for(actor, case, actor_roles):
         return NotPermitted(name)
-    return None
+    is_barred = name in step_rules.BARRED and step_rules.is_barred(actor.hand, case, procedure)
+    return NotPermitted(name, ANOTHER_OFFICER) if is_barred else None
 
 
 def is_applicants(actor_roles: Sequence[str]) -> bool:
@@ -109,7 +111,7 @@ def is_applicants(actor_roles: Sequence[str]) -> bool:
     return not {CITIZEN, PARTNER}.isdisjoint(actor_roles)
 
 
-def _is_free_for(actor: Actor, case: Case, actor_roles: Sequence[str]) -> bool:
+def is_free_for(actor: Actor, case: Case, actor_roles: Sequence[str]) -> bool:
     """Return whether nobody else works on the case. A clerk may also do their work at the counter if a department's
     system has it."""
     return case.assignee in (None, actor.assignee) or (case.is_with_system and CLERK in actor_roles)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from chassis.domain.working_days import WORKING
@@ -29,6 +29,7 @@ class Step:
     """One step.
 
     `actions` is None if the item names none; `delegates` are the departments to which it can be delegated.
+    `form` is the JSON Schema of what staff record in it.
     """
 
     code: str
@@ -38,6 +39,15 @@ class Step:
     next: tuple[str, ...] = ()
     actions: frozenset[str] | None = None
     delegates: tuple[str, ...] = ()
+    min_days: int | None = None
+    another_officer: bool = False
+    form: dict[str, Any] | None = field(default=None, compare=False)
+    takes_files: bool = False
+    needs_files: bool = False
+
+    @property
+    def has_record(self) -> bool:
+        return self.form is not None or self.takes_files
 
     @property
     def is_staffs(self) -> bool:
@@ -83,6 +93,10 @@ class Procedure:
     def at(self, department: str) -> Procedure:
         """Return the procedure for a case that was transferred to another competent department."""
         return self if department == self.department else replace(self, department=department)
+
+    @property
+    def has_step_rules(self) -> bool:
+        return any(step.has_record or step.min_days or step.another_officer for step in self.steps.values())
 
     @property
     def _opening(self) -> list[Step]:
@@ -270,6 +284,11 @@ def _step(step: Mapping[str, Any]) -> Step:
         next=tuple(step.get("next", ())),
         actions=None if actions is None else frozenset(actions),
         delegates=tuple(step.get("delegates", ())),
+        min_days=step.get("min_days"),
+        another_officer=step.get("another_officer", False),
+        form=step.get("form"),
+        takes_files="files" in step,
+        needs_files="files" in step and not step["files"].get("optional"),
     )
 
 

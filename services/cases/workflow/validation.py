@@ -10,10 +10,10 @@ from typing import Final
 from chassis.domain.working_days import LOCAL, day_of
 from contracts.correction_reasons import OTHER
 from contracts.errors import Fault
-from services.cases.workflow import states
+from services.cases.workflow import states, step_rules
 from services.cases.workflow.action_context import ActionContext, Details
 from services.cases.workflow.permissions import is_applicants, takers
-from services.cases.workflow.roles import roles_for_actions
+from services.cases.workflow.roles import is_clerk_at_counter, is_staff, roles_for_actions
 from services.cases.workflow.states import CITIZEN, COUNTER
 
 _TRACKING: Final = re.compile("[0-9A-Za-z-]{6,40}")
@@ -26,8 +26,19 @@ def errors_of(context: ActionContext) -> list[Fault]:
     errors = []
     if context.action.needs_note and not context.note and not _is_explained_otherwise(context):
         errors.append(Fault(pointer="/note", rule="required", value=True))
+    if context.name in step_rules.COMPLETING and step_rules.is_too_early(context.case, context.at):
+        errors.append(Fault(pointer="/action", rule="stepEndsFrom", value=str(context.case.step_ends_from)))
+    if context.details.on_paper and not _may_confirm_paper(context):
+        errors.append(Fault(pointer="/on_paper", rule="onPaper", value=True))
     check = _CHECKS.get(context.name)
     return errors + _seen_errors(context) + (check(context) if check else [])
+
+
+def _may_confirm_paper(context: ActionContext) -> bool:
+    """Return whether the step asks the applicant for a file, and staff are there to see it on paper instead."""
+    is_seen = is_staff(context.actor) or is_clerk_at_counter(context.actor)
+    is_own = context.actor.hand == context.case.applicant
+    return is_seen and not is_own and context.step.takes_files and not context.step.is_staffs
 
 
 def _is_explained_otherwise(context: ActionContext) -> bool:
@@ -128,6 +139,8 @@ def _department_errors(context: ActionContext) -> list[Fault]:
 
 
 def _colleague_errors(context: ActionContext) -> list[Fault]:
+    if step_rules.is_barred(context.details.to or "", context.case, context.procedure):
+        return [Fault(pointer="/to", rule="anotherOfficer", value=True)]
     return [] if context.details.to else [Fault(pointer="/to", rule="required", value=True)]
 
 

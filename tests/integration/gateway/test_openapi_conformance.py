@@ -9,6 +9,7 @@ import uuid
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from typing import Any
+from unittest.mock import patch
 
 import httpx2
 import pytest
@@ -19,6 +20,8 @@ from contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
+from services.cases.transaction import Transaction
+from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit
 from tests.support.factories.sample_files import picture
@@ -100,6 +103,18 @@ def fill_in_drafts(hall: Hall) -> None:
             if "pdf" in each["types"]:
                 citizen.hand_in(draft, each["code"])
         citizen.ask("POST", f"{draft}/submission")
+
+
+def record_an_inspection(hall: Hall) -> None:
+    officer = hall.officer("civil-affairs")
+    number = hall.citizen.post("/cases", item="elderly-card", form=hall.example("elderly-card"))["number"]
+    with patch.object(Transaction, "item", return_value=item_with()):
+        officer.act(number, "accept")
+        officer.send("PUT", f"/cases/{number}/steps/inspect/record", json={"form": {"passed": True}})
+        officer.ask("POST", f"/cases/{number}/steps/inspect/files", files={"file": ("yard.png", picture("PNG"))})
+        officer.get(f"/cases/{number}/steps")
+        officer.act(number, "finish_step")
+        hall.citizen.act(number, "withdraw")
 
 
 def have_a_case_decided(hall: Hall) -> None:
@@ -192,6 +207,7 @@ def have_a_child(hall: Hall) -> None:
 def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
     for story in (search_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
         story(hall)
+    record_an_inspection(hall)
     assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
 
 

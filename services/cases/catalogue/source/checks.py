@@ -28,6 +28,7 @@ from services.cases.catalogue.source.files import ItemFile
 from services.cases.catalogue.source.question_checks import errors_of_questions
 from services.cases.catalogue.source.questions import KEYWORDS, defaults
 from services.cases.catalogue.source.shorthands import expand
+from services.cases.catalogue.source.steps import FIRST_OWN, is_plain
 from services.cases.catalogue.validation import item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.schema_errors import Violation, explain, find_ineffective, json_path, nearest
@@ -117,7 +118,8 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
                 _remove(source, each)
         source = _recover(source, _source_schema())[0]
     file.items[code] = source
-    report.errors += _as_errors(code, [*map(_with_document_advice, violations), *misplaced])
+    found = [*map(_with_document_advice, violations), *misplaced]
+    report.errors += _as_errors(code, (_with_compiled_index(each, source) for each in found))
     report.warnings += _as_errors(code, _unsplit_lists(source))
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
@@ -138,6 +140,14 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
         if removed.isdisjoint(_WORD.findall(error.reason)):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
     report.descriptions.append(description | {"code": code})
+
+
+def _with_compiled_index(violation: Violation, source: Source) -> Violation:
+    """Count steps as the description does, because `ItemFile.locate` converts all their indexes back."""
+    match violation.keys:
+        case ("steps", int(index), *rest) if is_plain(source.get("steps", ())):
+            return replace(violation, keys=("steps", index + FIRST_OWN, *rest))
+    return violation
 
 
 def _with_document_advice(violation: Violation) -> Violation:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any, Final
 
@@ -16,6 +16,7 @@ from chassis.domain import department_codes
 from services.cases.catalogue import material_names
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults
+from services.cases.catalogue.source.steps import compile_steps, is_plain
 from services.cases.catalogue.source.texts import in_all_languages, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
@@ -74,7 +75,7 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
     if has_procedure or "result" in own:
         item["result"] = _result(own, source["code"])
     if has_procedure:
-        item = defaults()["item"] | {"steps": _steps([defaults()["steps"]["decide"]])} | item
+        item = defaults()["item"] | {"steps": compile_steps([])} | item
     if "documents" in item:
         _expand_documents(item)
     if online:
@@ -111,28 +112,12 @@ def _expand_short_forms(item: Description) -> None:
         item["fee"] = {"amount": "0", "text": defaults()["texts"]["free"]} if amount == "0" else paid
     if isinstance(item.get("questions"), dict):
         item["questions"] = [{"question": question, "answer": answer} for question, answer in item["questions"].items()]
-    if "steps" in item and isinstance(item["steps"][0], str):
-        item["steps"] = _steps(item["steps"])
+    if "steps" in item and is_plain(item["steps"]):
+        item["steps"] = compile_steps(item["steps"])
     if "counts_once" in item and "service" in item:
         item["counts_once"] = [
             {"shared_as": f"service-{_hash(item['service'], *each['answers'])}"} | each for each in item["counts_once"]
         ]
-
-
-def _steps(names: Sequence[Any]) -> list[dict[str, Any]]:
-    """Return the usual procedure, with these steps of officers after the acceptance. The last one decides."""
-    codes = [*(f"step-{_hash(name)}" for name in names[:-1]), "decide"]
-    following = [*([code] for code in codes[1:]), ["issue", "refuse"]]
-    steps = [
-        ("apply", "applicant", ["accept"]),
-        ("accept", "clerk", ["correct", codes[0]]),
-        ("correct", "applicant", ["accept"]),
-        *((code, "officer", after) for code, after in zip(codes, following, strict=True)),
-        ("issue", "platform", []),
-        ("refuse", "officer", []),
-    ]
-    named = defaults()["steps"] | dict(zip(codes, names, strict=True))
-    return [{"code": code, "name": named[code], "role": role, "next": after} for code, role, after in steps]
 
 
 def _result(source: Source, code: str) -> dict[str, Any]:

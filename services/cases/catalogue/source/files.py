@@ -18,6 +18,7 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.source.compiler import ONLY_IN_SOURCES, Source
 from services.cases.catalogue.source.questions import KEYWORDS
 from services.cases.catalogue.source.shorthands import OPERATIONS, expand
+from services.cases.catalogue.source.steps import FIRST_OWN, is_plain
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.catalogue.validation.item_rules import item_schema
 
@@ -120,6 +121,8 @@ def _path_in_source(source: Source, path: str) -> str:
         part, index, rest = found.groups()
         rest = re.sub("only_if|only_within", "if", rest)
         return f"$.{part}.{list(source[part])[int(index)]}{rest}" if isinstance(source.get(part), dict) else path
+    if (found := re.fullmatch(r"\$\.steps\[(\d+)\](.*)", path)) and is_plain(source.get("steps", ())):
+        return _path_in_steps(source.get("steps", []), int(found[1]) - FIRST_OWN, found[2])
     if path.startswith("$.result.granted.properties.") and "asks" in source.get("result", ()):
         return f"$.result.asks{_path_in_questions(source['result']['asks'], path)}"
     if "form" in source or not path.startswith("$.form"):
@@ -128,6 +131,13 @@ def _path_in_source(source: Source, path: str) -> str:
         if inner := _path_in_questions(questions, path):
             return f"$.asks.{title}{inner}"
     return "$.rules" if "rules" in source and not path.startswith("$.form.properties") else "$.asks"
+
+
+def _path_in_steps(steps: list[Any], index: int, rest: str) -> str:
+    step = steps[index] if 0 <= index < len(steps) else None
+    if rest.startswith(".form") and isinstance(step, dict) and "asks" in step:
+        rest = f".asks{_path_in_questions(step['asks'], rest)}"
+    return f"$.steps[{index}]{rest}"
 
 
 def _path_in_questions(questions: dict[str, Any], path: str) -> str:

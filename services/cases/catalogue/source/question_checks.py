@@ -32,6 +32,9 @@ def errors_of_questions(source: Mapping[str, Any]) -> Iterator[Violation]:
         standard = () if title == defaults()["texts"]["applicant"]["zh-Hans"] else applicant_questions(source)
         yield from errors_among(questions, ("asks", title), {*taken, *standard})
         taken |= expand(questions).keys()
+    for index, step in enumerate(source.get("steps", ())):
+        if isinstance(step, dict) and "asks" in step:
+            yield from errors_among(step["asks"], ("steps", index, "asks"), set())
     if isinstance(result := source.get("result"), dict) and "asks" in result:
         if "granted" in result:
             yield Violation(("result", "granted"), localize("not-together", other="asks"))

@@ -17,10 +17,19 @@ properties:
       required: [name]
       properties: {code: null, optional: {type: boolean}, if: {$ref: "#/$defs/if"}}
   steps:
-    items: {type: [string, object], minLength: 1}
-    if: {prefixItems: [{type: string}]}
-    then: {items: {type: string}, uniqueItems: true, maxItems: 25}
-    else: {items: {type: object}}
+    items:
+      type: [string, object]
+      minLength: 1
+      required: [name]
+      properties:
+        by: {enum: [officer, clerk, applicant]}
+        asks: {$ref: "#/$defs/questions", maxProperties: 30}
+        files: {type: [string, object], minLength: 1}
+    # a graph as in a description, or a plain list
+    if: {contains: {type: object, required: [next]}}
+    then:
+      items: {type: object, required: [code, role, next], propertyNames: {not: {enum: [by, asks]}}, properties: {files: {type: object}}}
+    else: {items: {propertyNames: {not: {enum: [role, form]}}}, uniqueItems: true, maxItems: 25}
   result:
     type: [string, object]
     minLength: 1

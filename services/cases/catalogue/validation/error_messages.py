@@ -252,6 +252,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "從開始走不到這個步驟：{path}",
         "no way leads from the start to this step: {path}",
     ),
+    "step-rule": (
+        "只能用于受理以后、由工作人员办理的中间环节或审批环节；申请人的环节只能有 files",
+        "只能用於受理以後、由工作人員辦理的中間環節或審批環節；申請人的環節只能有 files",
+        "this is only for steps of staff between the acceptance and an end; a step of the applicant can have files",
+    ),
     "step-endless": (
         "从这个步骤走不到结束：{path}",
         "從這個步驟走不到結束：{path}",

@@ -114,7 +114,7 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
         for code in sorted({code for code in codes if codes.count(code) > 1}):
             yield f"$.{part}", localize("twice", code=code)
     if "steps" in description:
-        yield from steps.errors_of(description["steps"])
+        yield from list(steps.errors_of(description["steps"])) or steps.errors_of_rules(description)
     yield from _errors_of_documents(description)
     yield from question_rules.errors_of_references(description)
     if description.get("promised_days", 0) > description.get("statutory_days", 3660):

@@ -97,6 +97,8 @@ def find_ineffective(description: Mapping[str, Any], definitions: Mapping[str, A
     `definitions` are those of the item schema."""
     ours = [*definitions["field"]["properties"], "x-order"]
     yield from _ineffective(description.get("form"), ("form",), ours)
+    for index, step in enumerate(description.get("steps", ())):
+        yield from _ineffective(step.get("form"), ("steps", index, "form"), ours)
     granted = {"properties": granted_in(description)}
     yield from _ineffective(granted, ("result", "granted"), [*ours, *definitions["granted"]["properties"]])
 

@@ -1,13 +1,20 @@
-"""Validates the steps of one item as a graph: every step can be reached from the first, and leads to an end."""
+"""Validates the steps of one item: each can be reached from the first, leads to an end, and has rules that can hold."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from services.cases.catalogue.validation import error_messages
+from jsonschema import SchemaError
+
+from contracts.questions import Form
+from services.cases import validation
+from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.validation import error_messages, question_rules
+from services.cases.workflow.procedure import Procedure
 
 LocalizedText = dict[str, str]
+_RULES = ("form", "files", "min_days", "another_officer")
 
 
 def errors_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, LocalizedText]]:
@@ -35,6 +42,36 @@ def errors_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Localiz
             )
         elif code not in to_an_end:
             yield f"$.steps[{index}]", error_messages.localize("step-endless", path=_named(paths[code], names))
+
+
+def errors_of_rules(description: Mapping[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    """Yield the errors in the rules of steps whose graph is valid. A rule in the wrong step would never be checked."""
+    for index, written in enumerate(description["steps"]):
+        if not (keys := [key for key in _RULES if key in written]):
+            continue
+        procedure, at = Procedure.of(description), f"$.steps[{index}]"
+        step = procedure.steps[written["code"]]
+        is_work = step.is_staffs and step.next and step is not procedure.acceptance
+        for key in keys:
+            if not (is_work or (key == "files" and procedure.waits(step))):
+                yield f"{at}.{key}", error_messages.localize("step-rule")
+        if step.days is not None and step.days < (step.min_days or 0):
+            yield f"{at}.days", error_messages.localize("too-small", limit=str(step.min_days))
+        if step.form:
+            yield from _errors_of_form(f"{at}.form", step.form)
+
+
+def _errors_of_form(json_path: str, schema: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    try:
+        validation.compile_schema(schema)
+    except SchemaError as error:
+        yield json_path, dict.fromkeys(LANGUAGES, error.message[:500])
+        return
+    for name in schema["required"] - schema["properties"].keys():
+        yield f"{json_path}.required", error_messages.localize("result-field", field=name)
+    for group in Form.of({"form": schema}).groups:
+        yield f"{json_path}.properties.{group.name}", error_messages.localize("no-rows", field=group.name)
+    yield from question_rules.errors_of_schema(json_path, schema)
 
 
 def _shortest_paths(after: Mapping[str, Sequence[str]], starts: Sequence[str]) -> dict[str, list[str]]:

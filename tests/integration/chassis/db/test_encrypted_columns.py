@@ -25,6 +25,7 @@ from services.cases.evidence_comparison import FieldComparison, Outcome
 from services.cases.results import store as results
 from services.cases.sources import store as registries
 from services.cases.sources.domain import ClaimedQuestion, Registry
+from services.cases.step_records import store as step_records
 from services.identity.access_disputes import domain as access_disputes
 from services.identity.access_disputes import store as reports
 from services.identity.audit_log import hash_chain as access_log
@@ -254,6 +255,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
         )
         address = cipher_for(encryption.ADDRESSES, COOKIE_KEY).encrypt(b"{}", result.encode())
         session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})
+        record = step_records.Record(str(uuid.uuid4()), 1, "a", NOW, {})
+        step_records.save(session, cipher_for(encryption.STEPS, COOKIE_KEY), result, (2, "inspect"), record)
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
         evidence.save_content(session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())

@@ -1,0 +1,264 @@
+"""A step's form, files, least duration and other officer hold on every way: pages and API, over a real PostgreSQL."""
+
+import uuid
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import WORK_SCOPE, Actor
+from contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, InvalidInput, NotPermitted
+from services.cases import commands, queries
+from services.cases.casework import assignable_officers
+from services.cases.catalogue.model import Catalogue
+from services.cases.lists import bulk_assignment, next_case
+from services.cases.officials import commands as officials
+from services.cases.overview import at_counter
+from services.cases.step_records.commands import save_step_record
+from tests.support.cases.attachments import ENTRYPOINTS, Hall
+from tests.support.cases.step_rules import item_with
+from tests.support.cases.transactions import opened
+from tests.support.factories.sample_files import PDF
+from tests.support.gateway.fakes import bearer, web_session
+
+pytestmark = pytest.mark.no_retry
+
+FAILED = {"passed": False, "defects": "犬舍没有围栏"}
+FOUR_EYES = ["初审", {"name": "审批", "another_officer": True}]
+
+
+class Office(Hall):
+    """A department of its own with the officers Dan and Eve, and a case that was filed on Monday, 2 March."""
+
+    _get_case_file = staticmethod(queries.get_case_file)
+    _get_step_records = staticmethod(queries.get_step_records)
+    _save_step_record = staticmethod(save_step_record)
+    _save_own_name = staticmethod(assignable_officers.save_own_name)
+    _save_step_record_for_official = staticmethod(officials.save_step_record_for_official)
+    _hand_in_for_official = staticmethod(officials.hand_in_for_official)
+
+    def __init__(self, database, **changes):
+        self.department = f"d{uuid.uuid4().hex[:8]}"
+        item = item_with(department=self.department, **changes)
+        super().__init__(database, catalogue=Catalogue([item]))
+        self.dan, self.eve = (
+            Actor(f"{name}-{self.department}", "web", roles=("officer",), department=self.department)
+            for name in ("dan", "eve")
+        )
+        self.number = self.do("submit_case", self.actor, item.code, item.description["example"])["number"]
+        self.do("save_own_name", self.eve, "Eve")
+
+    def do(self, method, actor, *args, **named):
+        command = method if callable(method) else getattr(self, f"_{method}", ENTRYPOINTS.get(method))
+        with opened(self.database, actor=actor, now=self.now, catalogue=self.catalogue) as tx:
+            return command(tx, *args, **named)
+
+    def _act_on_case(self, tx, number, action, note, form, details, versions):
+        return commands.act_or_decide(tx, number, action, note=note, form=form, details=details, versions=versions)
+
+    def act(self, action, actor=None, **details):
+        return self.do("act_on_case", actor or self.dan, self.number, action, "so", None, details, "*")
+
+    def refused(self, action, actor=None, **details):
+        with pytest.raises(InvalidInput) as error:
+            self.act(action, actor, **details)
+        return {each["rule"]: each["value"] for each in error.value.faults}
+
+    def api(self, actor, method, path, **sent):
+        path = path if path.startswith("/") else f"/cases/{self.number}/{path}"
+        return self.client.request(method, f"/api/v1{path}", headers=bearer(**claims_of(actor)), **sent)
+
+    def upload(self, actor, step, **fields):
+        return self.api(actor, "POST", f"steps/{step}/files", files={"file": ("scan.pdf", PDF)}, data=fields)
+
+    def record(self, actor, form=FAILED, **more):
+        return self.api(actor, "PUT", "steps/inspect/record", json={"form": form, **more})
+
+    def page(self, actor, path="", **sent):
+        self.rpc.answers["identity.get_web_session"] = web_session(**claims_of(actor))
+        self.client.cookies.set("onehall_web", str(uuid.uuid4()))
+        send = self.client.post if sent else self.client.get
+        return send(f"/cases/{self.number}{path}", headers={"Accept-Language": "zh-CN"}, **sent)
+
+    def go_to(self, step):
+        self.act("accept")
+        if step != "inspect":
+            self.record(self.dan).raise_for_status()
+            self.photo = self.upload(self.dan, "inspect").json()["id"]
+            self.act("finish_step")
+        if step == "pay":
+            self.now += timedelta(days=8)
+            self.act("finish_step")
+        return self
+
+
+def claims_of(actor):
+    of_system = {"client_id": actor.client, "scope": " ".join(actor.scopes)} if actor.scopes else {}
+    return {"sub": actor.subject, "roles": list(actor.roles), "department": actor.department} | of_system
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+def test_a_step_ends_only_with_its_form_and_files(office):
+    office.go_to("inspect")
+    assert office.refused("finish_step").keys() == {"stepRecord", "stepFiles"}
+    assert [each["pointer"] for each in office.record(office.dan, {"passed": False}).json()["errors"]] == [
+        "/form/defects"
+    ]
+    office.record(office.dan).raise_for_status()
+    wrong = office.upload(office.dan, "inspect").json()["id"]
+    office.api(office.eve, "DELETE", f"/documents/{wrong}").raise_for_status()
+    assert office.refused("finish_step").keys() == {"stepFiles"}
+    assert office.refused("finish_step", on_paper=True).keys() == {"onPaper"}
+    office.upload(office.dan, "inspect")
+    assert office.act("finish_step")["step"] == "notice"
+
+
+def test_only_who_may_do_the_step_records_it(office):
+    office.go_to("inspect")
+    clerk, stranger = Actor("carol", "web", roles=("clerk",)), Actor("nobody", "web")
+    for actor, status in ((clerk, 403), (office.actor, 403), (stranger, 404)):
+        assert (office.record(actor).status_code, office.upload(actor, "inspect").status_code) == (status, status)
+    office.act("claim")
+    assert office.record(office.eve).status_code == 403
+    assert office.upload(office.actor, "pay").status_code == 409
+
+
+def test_a_finished_record_is_final_internal_and_encrypted(office):
+    office.go_to("notice")
+    photo = f"/documents/{office.photo}"
+    late = office.record(office.dan), office.upload(office.dan, "inspect"), office.api(office.dan, "DELETE", photo)
+    assert {each.status_code for each in late} == {409}
+    assert [each["form"] for each in office.api(office.eve, "GET", "steps").json()["items"]] == [FAILED]
+    assert office.api(office.eve, "GET", photo).content == PDF
+    assert office.api(office.actor, "GET", photo).status_code == 404
+    assert office.api(office.actor, "GET", "steps").json()["items"] == []
+    assert office.photo not in str(office.do("get_case_file", office.actor, office.number))
+    with office.database.transaction() as session:
+        stored = [session.execute(text(f"TABLE {each}")).all() for each in ("outbox", "case_history", "step_records")]
+    assert "defects" not in str([bytes(v) if isinstance(v, memoryview) else v for t in stored for r in t for v in r])
+
+
+def test_a_period_runs_in_whole_days_whatever_else_happens(office):
+    office.go_to("notice")
+    office.now += timedelta(days=2)
+    office.act("request_correction")
+    office.act("correct", office.actor)
+    office.now = datetime(2026, 3, 9, 15, 59, tzinfo=UTC)
+    assert office.refused("finish_step") == {"stepEndsFrom": "2026-03-10"}
+    assert office.do(next_case.get_next_work, office.dan, "") is None
+    for reader in (office.dan, office.actor):
+        shown = office.page(reader).text
+        assert ("3月10日" in shown, 'value="finish_step"' in shown) == (True, False)
+    office.now += timedelta(minutes=1)
+    assert office.do(next_case.get_next_work, office.dan, "") == office.number
+    assert office.act("finish_step")["step"] == "pay"
+
+
+def test_refusing_and_reopening_shortens_no_period(office):
+    office.go_to("notice").act("refuse")
+    office.now += timedelta(days=7)
+    assert office.act("reopen")["step_ends_from"] == "2026-03-17"
+
+
+@pytest.mark.parametrize(
+    "rule", [{"min_days": 1}, {"another_officer": True}, {"files": "照片"}, {"asks": {"a": "意见"}}]
+)
+def test_an_approval_skips_no_rule_of_the_deciding_step(cases_database, rule):
+    office = Office(cases_database, steps=[{"name": "审批", **rule}])
+    with pytest.raises(ActionNotAllowed):
+        office.act("accept_and_approve")
+    office.act("accept")
+    for action in ("approve", "accept_and_approve"):
+        with pytest.raises((InvalidInput, NotPermitted)):
+            office.act(action)
+    assert 'approve"' not in office.page(office.dan).text
+
+
+def test_the_officer_of_the_previous_step_cannot_get_or_decide_the_case(cases_database):
+    office = Office(cases_database, steps=FOUR_EYES).go_to("inspect")
+    dan, eve = office.dan, office.eve
+    office.act("finish_step")
+    office.act("refuse", eve)
+    office.act("reopen", eve)
+    for action in ("claim", "approve", "refuse"):
+        with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
+            office.act(action, replace(dan, roles=("officer", "supervisor")))
+    assert "须由另一位" in office.page(dan).text
+    assert office.refused("assign", eve, to=dan.subject).keys() == {"anotherOfficer"}
+    assert [office.do(next_case.get_next_work, each, "") for each in (dan, eve)] == [None, office.number]
+    shared = office.do(bulk_assignment.assign_cases, eve, [dan.subject, eve.subject])
+    assert shared["given"] == {dan.subject: 0, eve.subject: 1}
+    assert office.act("approve", eve)["decision"] == "approved"
+
+
+def test_a_departments_system_follows_the_same_rules(office):
+    system = Actor("system", "system", department=office.department, scopes=("cases", WORK_SCOPE))
+
+    def act(action, staff_number="7", name="王", **details):
+        official = {"id": staff_number, "name": name}
+        return office.do(
+            officials.act_for_official, system, office.number, action, official, details=details, versions="*"
+        )
+
+    office.go_to("inspect").do(assignable_officers.remember, system)
+    assert office.upload(system, "inspect").status_code == 403
+    office.act("assign", to="system")
+    with pytest.raises(InvalidInput, match="stepRecord"):
+        act("finish_step")
+    office.record(system, official={"id": "7", "name": "王"}).raise_for_status()
+    office.upload(system, "inspect", official_id="7", official_name="王").raise_for_status()
+    act("finish_step")
+    office.now += timedelta(days=8)
+    act("finish_step")
+    act("finish_step", "8", on_paper=True)
+    with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
+        act("approve", name="王某")
+    assert act("approve", "8")["decision"] == "approved"
+
+
+def test_staff_fill_in_the_form_on_a_page_and_overwrite_nobody_unawares(office):
+    office.go_to("inspect")
+    assert "/steps/inspect" in office.page(office.dan).text
+    typed = {"passed": "false", "_revision": "0"}
+    longer = office.page(office.dan, "/steps/inspect", data=typed, files={"_files": ("yard.pdf", PDF)})
+    assert (longer.status_code, "yard.pdf" in longer.text) == (200, True)
+    office.record(office.eve)
+    conflict = office.page(office.dan, "/steps/inspect", data=typed | {"defects": "太吵"})
+    assert (conflict.status_code, FAILED["defects"] in conflict.text, "太吵" in conflict.text) == (422, True, True)
+    for _ in range(2):
+        saved = office.page(office.dan, "/steps/inspect", data=typed | {"defects": "太吵", "_revision": "1"})
+        assert saved.status_code == 303
+    office.act("finish_step")
+    assert "太吵" in office.page(office.eve).text
+    late = office.page(office.eve, "/steps/inspect", data=typed | {"defects": "太脏"})
+    assert (late.status_code, "太脏" in late.text) == (409, True)
+
+
+def test_the_applicant_uploads_the_receipt_and_a_better_one_when_asked(office):
+    office.go_to("pay")
+    assert "/steps/pay" in office.page(office.actor).text
+    assert office.page(office.actor, "/steps/pay", data={"acting": ""}).status_code == 422
+    assert office.page(office.actor, "/steps/pay", files={"_files": ("paid.pdf", b"no PDF")}).status_code == 422
+    assert office.page(office.actor, "/steps/pay", files={"_files": ("paid.pdf", PDF)}).status_code == 303
+    assert office.upload(office.actor, "pay").status_code == 409
+    office.act("request_correction", office.eve)
+    assert "/steps/pay" in office.page(office.actor, "/correct").text
+    office.page(office.actor, "/steps/pay", files={"_files": ("better.pdf", PDF)})
+    office.act("correct", office.actor)
+    shown = office.page(office.eve).text
+    assert ("paid.pdf" in shown, "better.pdf" in shown) == (True, True)
+
+
+def test_only_staff_take_the_receipt_on_paper(office):
+    office.go_to("pay")
+    visit = replace(office.actor, act="carol", channel="hall")
+    assert office.refused("finish_step", office.actor, on_paper=True).keys() == {"onPaper"}
+    assert office.refused("finish_step", visit).keys() == {"stepFiles"}
+    assert office.do(at_counter.get_counter, visit)[0]["step_with_files"] == "pay"
+    office.act("finish_step", visit, on_paper=True)
+    assert "已核对纸质凭证" in office.page(office.eve).text

@@ -1,0 +1,41 @@
+"""The plain list of steps in a source, and what editors read about its errors."""
+
+import pytest
+
+from services.cases.catalogue.source.checks import check_files
+from tests.support.cases.step_rules import SOURCE, item_with
+
+
+def errors_of(text, folder):
+    path = folder / "dog-licence.yaml"
+    path.write_text(text)
+    report = check_files([path], ())
+    return [each.removeprefix(f"{path}:") for each in report.describe(report.errors, "en")]
+
+
+def test_the_manuals_example_is_valid(tmp_path):
+    assert errors_of(SOURCE, tmp_path) == []
+
+
+def test_a_decision_follows_a_last_step_of_the_applicant():
+    procedure = item_with(steps=[{"name": "缴费", "by": "applicant"}]).procedure
+    assert procedure.waits(procedure.after_acceptance)
+    assert procedure.after_acceptance.next == ("decide",)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "where"),
+    [
+        ("min_days: 5", "min_days: 0", "14: steps[1].min_days"),
+        ("min_days: 5", "min_day: 5", "14: steps[1].min_day"),
+        ("min_days: 5", "min_days: 5, days: 3", "14: steps[1].days"),
+        ("by: applicant", "by: applicant, min_days: 2", "15: steps[2].min_days"),
+        ("by: applicant", "by: applicant, asks: {paid: 金额}", "15: steps[2].asks"),
+        ("by: applicant", "role: applicant", "15: steps[2].role"),
+        ("if: {passed: false}", "if: {past: false}", "12: steps[0].asks.defects.if"),
+        ("kind: long-text", "rows: {room: 房间}", "12: steps[0].asks.defects"),
+    ],
+)
+def test_an_error_names_its_line(tmp_path, old, new, where):
+    (error,) = errors_of(SOURCE.replace(old, new), tmp_path)
+    assert error.startswith(f"{where}: ")
