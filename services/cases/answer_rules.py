@@ -31,7 +31,7 @@ def standalone(field: Mapping[str, Any], *also_without: str) -> dict[str, Any]:
     return {key: rule for key, rule in field.items() if key not in (*_ABOUT_OTHER_FIELDS, *also_without)}
 
 
-def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[list[str | int], str, Any]]:
+def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[list[Any], str, Any]]:
     """Yield the path, name and value of each rule that an answer breaks.
 
     `siblings` are the answers of its row, or of the form.

@@ -216,6 +216,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "取決於答案的材料請寫 required: false 和 required_then；其他材料只寫 required",
         "a document that depends on answers has required: false and required_then; any other has only required",
     ),
+    "one-group": (
+        "这些列必须属于同一个多行问题",
+        "這些欄位必須屬於同一個多行問題",
+        "the columns must be of the same rows",
+    ),
     "for-each": ("{field} 不是表单中的多行问题", "{field} 不是表單中的多行問題", "{field} is not a question with rows"),
     "row-document-code": (
         "每行一份的材料，代码最多 {most} 个字符，并且所有材料的代码都不能含有 --",

@@ -229,6 +229,8 @@ def _errors_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, Lo
 
 def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, each in enumerate(description.get("counts_once", ())):
+        if len({name.partition(".")[0] for name in each["answers"] if "." in name}) > 1:
+            yield f"$.counts_once[{index}].answers", localize("one-group")
         for name in each["answers"]:
             if (question := Form.of(description).question(name)) is None or "-" in name:
                 yield f"$.counts_once[{index}].answers", localize("result-field", field=name)

@@ -79,7 +79,7 @@ def _errors_of_conditions(joint: Description, parts: list[Part]) -> Iterator[Ite
                 yield _error(joint, f"$.parts[{index}].needs", "part-need-open", part=part.item, need=need)
 
 
-def _is_within(condition: Mapping[str, list[Any]], other: Mapping[str, list[Any]]) -> bool:
+def _is_within(condition: Mapping[str, list[Any]], other: Mapping[str, Iterable[Any]]) -> bool:
     """Return whether every form that meets `condition` meets `other` too."""
     return all(field in condition and set(condition[field]) <= set(values) for field, values in other.items())
 

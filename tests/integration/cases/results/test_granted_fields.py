@@ -88,8 +88,10 @@ def changed(item, **result):
 
 
 def test_a_granted_amount_is_computed_from_what_the_officer_enters_and_from_the_answers(cases_database):
-    office = Office(cases_database, Catalogue([*SHIPPED.all(), ServiceItem(company_item(documents=[]))]))
-    number = office.accepted("company")
+    # other tests read all results of this database with the shipped catalogue
+    item = ServiceItem(company_item(code=LICENCE, version=SHIPPED.get(LICENCE).version, documents=[]))
+    office = Office(cases_database, Catalogue([item]))
+    number = office.accepted(LICENCE)
     assert office.approval_errors(number, granted={"months": 3, "subsidy": "1"}) == [("/granted/subsidy", "x-computed")]
     office.act(number, "approve", granted={"months": 3})
     assert office.read(number)["granted"] == {"months": 3, "subsidy": "4518.75"}
