@@ -95,7 +95,7 @@ def _split_array(
 ) -> dict[str, Any]:
     """An array replaces the rows that its sender knew. Those that others have added since `base` stay."""
     order = draft.entries.get(order_key(group.name))
-    if order and order.is_after(save):
+    if save and save.number is not None and save.number < draft.array_saves.get(order_key(group.name) + save.page, 0):
         return {}
     sent, stored = _by_id(group, rows, draft, base), draft.row_ids(group.name)
     values: dict[str, Any] = {}
@@ -105,9 +105,10 @@ def _split_array(
     for row_id, cells in sent.items():
         values[f"{group.name}-{row_id}"] = True
         values |= {cell_key(group.name, row_id, column): value for column, value in cells.items()}
-    is_reordered = [each for each in dict.fromkeys((*stored, *sent)) if each in sent] != list(sent)
-    # an unchanged order is sent, too, because its entry remembers the last save of the array
-    return values | {order_key(group.name): list(sent) if is_reordered else order and order.value}
+    ids = [each for each in sent if each in stored or f"{group.name}-{each}" not in draft.entries]
+    is_reordered = [each for each in dict.fromkeys((*stored, *ids)) if each in sent] != ids
+    # an unchanged order is sent, too, because its key tells `merge` that this save has the whole group
+    return values | {order_key(group.name): ids if is_reordered else order and order.value}
 
 
 def _by_id(group: Question, rows: list[dict[str, Any]], draft: Draft, base: int) -> dict[str, dict[str, Any]]:

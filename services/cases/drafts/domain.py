@@ -10,7 +10,7 @@ This module uses no clock and no database.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any, Final
@@ -27,6 +27,8 @@ TTL: Final = timedelta(days=30)
 
 REMINDED_BEFORE: Final = timedelta(days=3)
 """How long before a draft expires its owner is reminded."""
+
+_MAX_ARRAY_SAVES: Final = 100
 
 
 def row_of(key: str) -> str | None:
@@ -112,6 +114,9 @@ class Draft:
     left_over: Mapping[str, Any]
     is_lost: bool = False
     filed_as: str | None = None
+    array_saves: Mapping[str, int] = field(default_factory=dict)
+    """The number of the last save in which an open form has sent a whole group, by `order_key` and page. A row that it
+    had added and removed before any save arrived has no tombstone, so only this keeps a late save from adding it."""
 
     @property
     def answers(self) -> dict[str, Any]:
@@ -206,7 +211,13 @@ def merge(
     merged = replace(draft, entries=kept | entries) if entries else draft
     if any(entry.revision > draft.revision for entry in entries.values()):
         merged = replace(merged, revision=draft.revision + 1, channel=channel, updated_at=at, expires_at=at + TTL)
-    return Merge(merged, tuple(conflicts))
+    return Merge(_with_array_saves(merged, changes, save), tuple(conflicts))
+
+
+def _with_array_saves(draft: Draft, changes: Mapping[str, Any], save: SaveId | None) -> Draft:
+    sent = {key + save.page: save.number for key in changes if is_order(key)} if save and save.number else {}
+    earlier = [each for each in draft.array_saves.items() if each[0] not in sent][-_MAX_ARRAY_SAVES:]
+    return replace(draft, array_saves=dict(earlier) | sent) if sent else draft
 
 
 def _merge_rows(

@@ -52,12 +52,12 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     draft, filed = _draft_of(tx, result)
     if filed is not None:
         return {"draft": None, "case": filed.number, "files": []}
-    is_new = draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is None
-    if is_new:
-        found = _answers(tx, offered, result, content, account or {})
-        answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
-        save_draft(tx, draft, offered.code, answers, 0, sources=sources)
-    return {"draft": draft, "case": None, "files": _files(tx, offered, result) if is_new else []}
+    if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
+        return {"draft": draft, "case": None, "files": []}
+    found = _answers(tx, offered, result, content, account or {})
+    answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
+    save_draft(tx, draft, offered.code, answers, 0, sources=sources)
+    return {"draft": draft, "case": None, "files": _files(tx, offered, result, answers)}
 
 
 def _require_renewable(tx: Transaction, result: Result) -> None:
@@ -115,9 +115,10 @@ def _fitting(
     return kept
 
 
-def _files(tx: Transaction, offered: ServiceItem, result: Result) -> list[dict[str, Any]]:
+def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the earlier case's files for documents that the applicant still has to hand in today."""
-    documents = documents_of(offered.description)
+    wanted = [each.described for each in offered.form.wanted(answers)]
+    documents = documents_of(offered.description | {"documents": wanted})
     return [
         to_check_view(file, documents[file.document])
         for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)

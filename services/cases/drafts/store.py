@@ -32,7 +32,7 @@ FILED_AS = """
 """
 """The SQL expression for `Draft.filed_as` in a query of the table `drafts`."""
 
-_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as")
+_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as", "array_saves")
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
 _NAMES = tuple(each.name for each in fields(Draft) if each.name not in _NON_COLUMNS)
@@ -167,6 +167,7 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
             "entries": entries,
             "left_over": dict(draft.left_over),
             "sources": sources,
+            "array_saves": dict(draft.array_saves),
             "pages": {name: each for name, each in pages.items() if each["page"]},
         },
         ensure_ascii=False,
@@ -188,7 +189,7 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         name: Entry(**entry, source=sources.get(name), **pages.get(name, {}))
         for name, entry in content["entries"].items()
     }
-    return Draft(**columns, entries=entries, left_over=content["left_over"])
+    return Draft(**columns, entries=entries, left_over=content["left_over"], array_saves=content.get("array_saves", {}))
 
 
 def _associated_data(draft_id: str) -> bytes:

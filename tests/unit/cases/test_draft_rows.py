@@ -62,6 +62,7 @@ def test_a_row_is_not_removed_by_somebody_who_has_not_seen_its_last_change():
 )
 def test_a_save_that_was_overtaken_does_not_add_the_row_that_the_later_one_removed(adding, removing):
     later = put(DRAFT, removing, 1, SaveId("page", 2)).draft
+    later = put(later, company_answers(), 1, SaveId("other", 1)).draft
     assert put(later, adding, 1, SaveId("page", 1)).draft.form == DRAFT.form
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from chassis.db.rate_limits import Rule
 from contracts import errors, files, filters
+from contracts.questions import DEFAULT_ROWS, MAX_ROWS
 from gateway import input_limits
 from gateway.files import multipart, type_detection, upload_streaming, zip_validation
 from gateway.files.errors import FileRefused
@@ -20,6 +21,7 @@ from gateway.web import csrf_and_security_headers
 from services.cases import validation
 from services.cases.attachments import domain as attachments
 from services.cases.casework import notes
+from services.cases.drafts.changes import MAX_ROWS_EVER
 from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.lists import bulk_assignment, export
 from services.cases.progress.codes import PROGRESS_CASE, PROGRESS_IP
@@ -38,6 +40,8 @@ ROWS: dict[str, tuple[int | Rule, ...]] = {
     "body, without files": (csrf_and_security_headers.MAX_BODY,),
     "headers": (csrf_and_security_headers.MAX_HEADERS // KB, uvicorn_protocol.MAX_NON_BODY_BYTES // KB),
     "a form, a draft's answers, or `granted`": (validation.MAX_BYTES // KB, validation.MAX_BYTES, validation.MAX_DEPTH),
+    "rows of a group": (DEFAULT_ROWS, MAX_ROWS, validation.ROW_BYTES // KB),
+    "rows of a draft, with the removed ones": (MAX_ROWS_EVER,),
     "drafts of a person": (MAX_DRAFTS,),
     "a `note`": (validation.MAX_NOTE,),
     "internal notes on a case": (notes.MAX_NOTES,),
