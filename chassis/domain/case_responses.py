@@ -272,6 +272,8 @@ class CaseFile(StaffFields):
     undoable: NotRequired[int]
     declaration_check: NotRequired[dict[str, Any]]
     second_officer: NotRequired[dict[str, Any]]
+    uploads_by_rule: NotRequired[list[DocumentView]]
+    """While a correction may change which documents apply: each unresolved one, with the files of all its rows."""
     outstanding: NotRequired[list[str]]
     again: NotRequired[list[dict[str, Any]]]
     unseen: NotRequired[list[str]]

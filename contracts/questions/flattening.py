@@ -67,6 +67,7 @@ def _cell_schema(cell: Answer, row: Row, form: Form) -> dict[str, Any]:
     schema |= {keyword: [*map(key, schema[keyword])] for keyword in ("x-not-after", "x-unlike") if keyword in schema}
     if computed := cell.question.computed:
         schema["x-computed"] = {computed[0]: [*map(key, computed[1])]}
-    if any(each.code == schema.get("x-shown-by") and each.for_each for each in form.documents):
+    codes = (f"{each.code}--{row.id}" if each.for_each else each.code for each in form.documents)
+    if f"{schema.get('x-shown-by')}--{row.id}" in codes:
         schema["x-shown-by"] += f"--{row.id}"
     return schema

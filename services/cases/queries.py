@@ -44,7 +44,7 @@ from services.cases.declarations import queries as declaration_queries
 from services.cases.declarations import store as declarations
 from services.cases.declarations.domain import Declaration
 from services.cases.documents import outstanding_requests
-from services.cases.documents.views import documents_view
+from services.cases.documents.views import documents_view, resolve_for_case, uploads_by_rule
 from services.cases.duplicate_claims import queries as duplicate_claims
 from services.cases.evidence.queries import evidence_of
 from services.cases.evidence.views import fetched_in
@@ -169,9 +169,9 @@ def get_case_file(
     evidence = evidence_of(tx, case, form, purpose)
     declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
-    documents = _documents(
-        tx, attached, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified
-    )
+    files = [each for each in attached if is_visible(tx, each)]
+    described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
+    documents = _documents(files, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -200,6 +200,7 @@ def get_case_file(
     may_check = bool(check and check["may_record"])
     file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
     if case.status in AWAITING:
+        file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files)
         file["outstanding"] = outstanding_requests.list_outstanding(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
         )
@@ -263,8 +264,7 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
 
 
 def _documents(
-    tx: Transaction,
-    attached: Sequence[Attachment],
+    files: Sequence[Attachment],
     described: dict[str, Any],
     history: Sequence[Any],
     declared: Sequence[Declaration],
@@ -276,7 +276,6 @@ def _documents(
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
-    files = [each for each in attached if is_visible(tx, each)]
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched, is_identified=is_identified)
 
@@ -329,7 +328,9 @@ def _for_staff(
             "unanswered": [],
             "decisions": [],
         }
-    choices = workflow_actions.choices(case, item.procedure)
+    choices = workflow_actions.choices(
+        case, requested_rows.with_cells(item.procedure, item.form, found.form if item.form.groups else {})
+    )
     colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
     colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
     return {

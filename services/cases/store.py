@@ -42,6 +42,7 @@ from chassis.db.prepared_statements import Prepared
 from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import DocumentsUndone
+from contracts.questions import situations
 from services.cases.catalogue.model import ServiceItem
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OPEN
@@ -376,6 +377,16 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
 def load_form(session: Session, number: str) -> dict[str, Any]:
     found: dict[str, Any] = session.execute(_LOAD_FORM, {"case_number": number}).scalar_one()
     return found
+
+
+def load_forms(session: Session, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
+    rows = session.execute(select(cases.c.number, cases.c.form).where(cases.c.number.in_(numbers))) if numbers else ()
+    return {row.number: row.form for row in rows}
+
+
+def load_resolved(session: Session, number: str, item: dict[str, Any]) -> dict[str, Any]:
+    """Return the item with the documents that this case needs. The form is read only if they depend on it."""
+    return situations.resolve(item, load_form(session, number)) if situations.has_conditions(item) else item
 
 
 def lock_case(session: Session, number: str) -> Case | None:

@@ -29,6 +29,7 @@ from gateway.pages.documents.attachments import (
     split_document_errors,
     url_after_upload,
 )
+from gateway.pages.documents.unsent_answers import with_answers
 from gateway.pages.forms.rows import page_of_row, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.forms.whole_form import passed_on, posted_over
@@ -78,7 +79,7 @@ async def correct_case(page: ThisPage, number: str) -> Response:
     try:
         await page.call(cases.act_on_case, number, _answer_action(file) or "correct", None, *args, account=account)
     except InvalidInput as error:
-        at, others = split_document_errors(error.faults, file["item"], page)
+        at, others = split_document_errors(error.faults, with_answers(file, form.content)[0]["item"], page)
         form = form.with_errors(others, document_names(file["item"], page.translate))
         return await correction_page(page, file, form, 422, at=at, seen=seen)
     except (ActionNotAllowed, CaseChanged):
@@ -222,8 +223,9 @@ async def correction_page(
     them on paper.
     """
     earlier = await earlier_files(page, {"number": file["case"]["number"]}, file["documents"])
-    context, named = documents_context(page, file, at, earlier), action_forms.requested_documents(file)
-    context["documents"] = [each for each in context["documents"] if not named or each["code"] in named]
+    corrected, added = with_answers(file, form.content)
+    context, named = documents_context(page, corrected, at, earlier), action_forms.requested_documents(file)
+    context["documents"] = [each for each in context["documents"] if not named or each["code"] in {*named, *added}]
     context["declarations_at"] = context["documents_at"]
     context["documents_at"] += "/correct"
     return page.render(
@@ -235,7 +237,7 @@ async def correction_page(
         note=action_forms.request_note(file),
         missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),
-        papers_named=named,
+        papers_named=[*named, *sorted(added)],
         seen_at_counter=seen if page.channel is VISIT_CHANNEL else None,
         **context,
     )

@@ -30,7 +30,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from contracts.questions import Form
+from contracts.questions import Form, situations
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -122,6 +122,8 @@ async def file_form(page: ThisPage, draft: str) -> Response:
         return await _save_and_leave(page, draft, item, posted, row)
     form = posted_over(item, await _saved_rows(page, draft, item), posted, page.translate)
     more = form.newly_asked(posted)
+    if shown := await _show_new_documents(page, draft, item, more or form, posted):
+        return shown
     if more or wish not in (SUBMIT, ACCEPT):
         # somebody has pressed Enter in a field, or an answer has made another question necessary
         return _page(page, await open_draft(page, draft), more or form, ticks)
@@ -141,6 +143,27 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     if wish == ACCEPT:
         await _accept(page, clerk, case)
     return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
+
+
+async def _show_new_documents(
+    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
+) -> Response | None:
+    """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
+    rules = item | {"documents": item.get("document_rules") or item.get("documents", [])}
+    if not situations.has_conditions(rules):
+        return None
+    try:
+        shown = document_names({"documents": (await open_draft(page, draft)).item["documents"]}, page.translate)
+        if all(each.code in shown for each in Form.of(rules).wanted(form.content)):
+            return None
+        await _save(page, draft, item, posted)
+    except NotFound:
+        # the button was pressed twice
+        return None
+    except DraftChanged as error:
+        return await _show_changed(page, draft, _ticks_in(posted), error)
+    message = page.translate("situation.more-documents")
+    return _page(page, await open_draft(page, draft), form, _ticks_in(posted), message=message)
 
 
 async def _save_and_leave(page: Page, draft: str, item: dict[str, Any], posted: FormData, row: str) -> Response:

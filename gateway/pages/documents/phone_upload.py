@@ -22,6 +22,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
+from gateway.pages.documents.unsent_answers import views_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
@@ -111,16 +112,20 @@ async def _documents_fragment(
     codes = ticket.document_codes or [
         each["code"] for each in described(item, found["documents"], page) if each["is_picture"]
     ]
+    # the correction at the kiosk may have rows or a situation that the case does not have yet
+    asked = found["documents"]["asked"]
+    added = views_of(found.get("uploads_by_rule", []), sorted(set(codes) - {each["code"] for each in asked}))
+    names |= document_names({"documents": item.get("document_rules", ())}, page.translate)
     documents = [
         {
             "code": each["code"],
-            "name": names.get(each["code"], each["code"]),
+            "name": names.get(each["code"]) or names.get(each["code"].partition("--")[0], each["code"]),
             "count": (count := sum(file["status"] in HANDED_IN for file in each["files"])),
             "is_full": count >= each["most"],
             "fault": errors.get(each["code"], ""),
             "is_portrait": each["code"] in portraits,
         }
-        for each in found["documents"]["asked"]
+        for each in (*asked, *added)
         if each["code"] in codes
     ]
     return page.render("documents/phone_upload_documents.html", status=status, item=item, papers=documents)

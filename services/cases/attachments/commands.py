@@ -3,6 +3,7 @@ cleanup. Each function does its work in one transaction."""
 
 from __future__ import annotations
 
+import json
 import uuid
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -20,6 +21,7 @@ from contracts.errors import (
     UploadMoved,
 )
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
+from contracts.questions import situations
 from services.cases import store as case_store
 from services.cases import validation
 from services.cases.attachments import blank_form_store, domain, joint_documents, result_file, step_files, store
@@ -162,7 +164,8 @@ def attach_to_case(
         documents = list(domain.documents_of(item))
         store.bind_joint(session, draft, filing.applicant, documents, number=number, joint=joint)
     elif draft is not None:
-        store.bind(session, draft, filing.applicant, number)
+        wanted = list(domain.documents_of(item)) if situations.has_conditions(filing.item.description) else None
+        store.bind(session, draft, filing.applicant, number, wanted)
     if filing.documents:
         _attach_named(session, filing, item, filing.documents, number=number, joint=joint)
 
@@ -203,7 +206,7 @@ def _require_named(
 def require_uploads(session: Session, filing: Filing) -> None:
     """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
     what `attach_to_case` and `require_documents` would raise."""
-    item, ids = filing.item.description, filing.documents
+    item, ids = situations.resolve(filing.item.description, json.loads(filing.form)), filing.documents
     named = _require_named(session, filing, item, ids, number="", joint=None) if ids else []
     missing = domain.missing(item, {each.document for each in named})
     _require_none_missing(missing.at_filing if ids is None else missing.now)
@@ -305,7 +308,12 @@ def require_document(tx: Transaction, upload_target: UploadTarget, code: object)
     if upload_target.step_document:
         return domain.rules_of_step(upload_target.step_document)
     item = tx.item(upload_target.item, upload_target.item_version)
-    documents = domain.documents_of(joint_documents.described(tx.catalogue, item))
+    description = joint_documents.described(tx.catalogue, item)
+    if upload_target.number is not None and upload_target.answers is None:
+        # no correction is awaited, so the case has all its rows
+        resolved = case_store.load_resolved(tx.session, upload_target.number, description)
+        description = description | {"documents": situations.all_documents(resolved)}
+    documents = domain.uploadable(description, code)
     if upload_target.joint is not None:
         shared = _of_joint(tx, upload_target.joint, is_open=True)
         documents = {each: document for each, document in shared.items() if upload_target.is_whole or each in documents}
@@ -341,7 +349,7 @@ def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]
         return {attachment.document: domain.rules_of_step(attachment.document)}
     if attachment.joint is not None:
         return _of_joint(tx, attachment.joint)
-    return domain.documents_of(joint_documents.described(tx.catalogue, tx.item(*item)))
+    return domain.uploadable(joint_documents.described(tx.catalogue, tx.item(*item)), attachment.document)
 
 
 def _require_platform(actor: Actor) -> None:

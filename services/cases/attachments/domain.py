@@ -15,6 +15,7 @@ from typing import Any, Final
 from contracts import typed
 from contracts.errors import Fault, InvalidInput
 from contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, MAX_SENT, RESULT_DOCUMENT, RESULT_TYPES
+from contracts.questions import ROW_ID
 
 UPLOADING: Final = "uploading"
 RECEIVED: Final = "received"
@@ -180,6 +181,17 @@ def documents_of(item: Mapping[str, Any]) -> dict[str, Document]:
     printed = printed_in(item)
     found = {each["code"]: Document.of(each) for each in item.get("documents", ())}
     return found | {code: replace(document, is_printed=True) for code, document in found.items() if code == printed}
+
+
+def uploadable(item: Mapping[str, Any], code: object) -> dict[str, Document]:
+    """Return the documents of an unresolved item that take files. `code` is among them if it names the document of
+    any row, because a file may arrive before the answers that add its row."""
+    documents = documents_of(item)
+    of_rows = {each["code"]: documents.pop(each["code"]) for each in item.get("documents", ()) if "for_each" in each}
+    stem, _, row_id = str(code).partition("--")
+    if stem in of_rows and re.fullmatch(ROW_ID, row_id):
+        documents[str(code)] = replace(of_rows[stem], code=str(code))
+    return documents
 
 
 def printed_in(item: Mapping[str, Any]) -> str | None:

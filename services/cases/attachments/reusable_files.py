@@ -32,7 +32,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     codes_by_proofs = {
         proofs: each["code"]
         for each in description.get("documents", ())
-        if each["source"] == "applicant" and (proofs := _proofs_of(each))
+        if each["source"] == "applicant" and "for_each" not in each and (proofs := _proofs_of(each))
     }
     documents = domain.documents_of(description)
     found: dict[str, list[dict[str, Any]]] = {}

@@ -158,6 +158,7 @@ _BIND = text(
     UPDATE attachments SET number = :number, draft = NULL
     WHERE draft = CAST(:draft AS uuid) AND applicant = :applicant AND status IN ('uploading', 'received', 'clean')
     AND EXISTS (SELECT FROM drafts d JOIN cases c ON c.item = d.item WHERE d.id = draft AND c.number = :number)
+    AND (CAST(:documents AS text[]) IS NULL OR document = ANY(:documents))
     """
 )
 _BIND_JOINT = text(
@@ -401,9 +402,9 @@ def abandon(session: Session, attachment_id: str) -> None:
     session.execute(_ABANDON, {"id": attachment_id})
 
 
-def bind(session: Session, draft: str, applicant: str, number: str) -> None:
-    """Move the files of the draft to the case."""
-    session.execute(_BIND, {"draft": draft, "applicant": applicant, "number": number})
+def bind(session: Session, draft: str, applicant: str, number: str, documents: list[str] | None = None) -> None:
+    """Move the files of the draft to the case: all, or those of these `documents`."""
+    session.execute(_BIND, {"documents": documents, "draft": draft, "applicant": applicant, "number": number})
 
 
 def bind_joint(

@@ -9,7 +9,7 @@ from typing import Any
 
 from chassis.domain import department_codes
 from contracts.files import DEFAULT_TYPES, takes_pictures
-from contracts.questions import Form
+from contracts.questions import Document, Form
 from services.cases import validation
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
@@ -125,7 +125,7 @@ class ServiceItem:
         return channel != "kiosk" or all(
             takes_pictures(each.get("accept", DEFAULT_TYPES))
             for each in self.description.get("documents", ())
-            if each["required"] and each["source"] == "applicant"
+            if Document.of(each).is_required and each["source"] == "applicant"
         )
 
     @cached_property

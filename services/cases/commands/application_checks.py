@@ -8,6 +8,7 @@ from typing import Any
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ItemIsJoint, ItemNotOnline, ItemVersionOutdated, NotFound
+from contracts.questions import situations
 from services.cases import validation
 from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
@@ -65,9 +66,11 @@ def _prepared(
 ) -> Filing:
     offered = require_offered(catalogue, applicant, application, begun, is_joint=False)
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
-    canonical = validation.require_valid(validation.as_filed(application.form, offered.validator), offered.validator)
+    form = validation.as_filed(application.form, offered.validator)
+    canonical = validation.require_valid(form, offered.validator)
+    resolved = situations.resolve(offered.description, form)
     named = attachment_rules.require_named(application.documents)
-    declared = require_declarable(attachment_rules.declarable(offered.description), application.declarations)
+    declared = require_declarable(attachment_rules.declarable(resolved), application.declarations)
     return Filing(
         item=offered,
         applicant=applicant.subject,
@@ -80,7 +83,7 @@ def _prepared(
         declarations=declared,
         consents=require_consents(application.consents),
         draft=application.draft,
-        seen=require_originals(applicant, offered.description, application.seen),
+        seen=require_originals(applicant, resolved, application.seen),
     )
 
 
@@ -114,7 +117,7 @@ def require_originals(applicant: Actor, item: Mapping[str, Any], seen: Sequence[
         return ()
     if applicant.channel != COUNTER:
         raise InvalidInput([validation.field_error("/seen", "atCounter", True)])
-    known = {each["code"] for each in item["documents"] if each["source"] == "applicant"}
+    known = {each["code"] for each in situations.all_documents(item) if each["source"] == "applicant"}
     errors = [
         validation.field_error(f"/seen/{n}", "enum", sorted(known)) for n, code in enumerate(seen) if code not in known
     ]

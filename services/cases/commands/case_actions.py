@@ -23,7 +23,7 @@ from services.cases.consultations import commands as consultations
 from services.cases.cross_region import counter_filing_check as cross_region
 from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
-from services.cases.documents import outstanding_requests
+from services.cases.documents import corrected_answers, outstanding_requests
 from services.cases.duplicate_claims.commands import save_corrected
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import invalidation_on_form_change, joint_sharing
@@ -70,7 +70,9 @@ def act_on_case(
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
         return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
-    answers = store.load_form(tx.session, number) if parsed.missing and item.form.groups else {}
+    answers = _answers_with_rows(
+        tx, item, case, form if action in states.ACTIONS and states.ACTIONS[action].brings_form else None
+    )
     try:
         change = actions.act(
             case,
@@ -104,11 +106,19 @@ def act_on_case(
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
+        corrected_answers.discard_unwanted(tx, number, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
     return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
+
+
+def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected: object) -> dict[str, Any]:
+    """Return the answers whose cells and documents an action may name, if the item has rows."""
+    if not item.form.groups:
+        return {}
+    return corrected if isinstance(corrected, dict) else store.load_form(tx.session, case.number)
 
 
 def _is_done(

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from chassis.domain.case_responses import CaseView
 from contracts.errors import NotFound
+from contracts.questions import situations
 from services.cases import draft_access, store
 from services.cases.application_payload import Application
 from services.cases.attachments import commands as attachments
@@ -56,8 +57,9 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
         before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
         return _filed_before(tx, before)
     case, draft = filed
+    resolved = situations.resolve(item.description, form)
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing
-    attachments.attach_to_case(tx.session, filing, item.description, draft, number=case.number)
+    attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)
     if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaration_commands.declare_with_filing(tx, case, filing)
@@ -67,7 +69,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
     fetched_codes |= waived_in(case, item.description)
     attachments.require_documents(
-        tx.session, filing, item.description, number=case.number, is_whole=is_whole, fetched=fetched_codes
+        tx.session, filing, resolved, number=case.number, is_whole=is_whole, fetched=fetched_codes
     )
     if usable:
         consent.consent_with_filing(tx, case.number, usable)

@@ -12,7 +12,7 @@ from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import declarable
 from services.cases.declarations import domain, store
 from services.cases.locking_and_history import add_history_entry, require_own
-from services.cases.store import Filing
+from services.cases.store import Filing, load_resolved
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
@@ -29,7 +29,7 @@ def declare(tx: Transaction, number: str, documents: object) -> None:
     case, _ = require_own(tx, number)
     if case.status not in states.OPEN:
         raise ActionNotAllowed(DECLARE, case.status)
-    item = tx.item(case.item, case.item_version).description
+    item = load_resolved(tx.session, number, tx.item(case.item, case.item_version).description)
     codes = domain.require_declarable(declarable(item), documents)
     if not codes:
         raise InvalidInput([Fault(pointer="/declarations", rule="declaration.nothing", value=1)])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from chassis.domain.case_responses import DocumentsView
 from contracts import access as access_terms
 from contracts.errors import NotFound
+from contracts.questions import situations
 from services.cases import access_log
 from services.cases import store as cases
 from services.cases.attachments import access, joint_documents
@@ -12,7 +13,8 @@ from services.cases.attachments import store as attachments
 from services.cases.case_number import is_case_number
 from services.cases.declarations import store as declarations
 from services.cases.documents import from_registries, joint
-from services.cases.documents.views import documents_view
+from services.cases.documents.views import documents_view, resolve_for_case
+from services.cases.drafts.queries import load_draft
 from services.cases.joint_parts import store as joint_parts
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
@@ -36,6 +38,9 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
         files = attachments.list_of_case(tx.session, tx.ciphers.files, case.number)
         files = [each for each in files if access.is_visible(tx, each)]
         fetched_codes = from_registries.of_case(tx.session, case.number, item["documents"])
+        if situations.has_conditions(item):
+            form, history = cases.load_form(tx.session, case.number), cases.load_history(tx.session, case.number)
+            item = resolve_for_case(item, form, files, history, fetched_codes)
         return documents_view(
             item, files, *declared_and_demanded, seen, fetched_codes, is_identified=case.is_identified
         )
@@ -48,7 +53,10 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DRAFT)
     described = tx.item(upload_target.item, upload_target.item_version)
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
-    return documents_view(joint_documents.described(tx.catalogue, described), files)
+    item = joint_documents.described(tx.catalogue, described)
+    if situations.has_conditions(item):
+        item = situations.resolve(item, load_draft(tx, upload_target.draft or "").form)
+    return documents_view(item, files)
 
 
 def _require_case(tx: Transaction, number: object) -> Case:

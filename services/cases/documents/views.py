@@ -6,11 +6,13 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.case_responses import DocumentsView, DocumentView
+from contracts.questions import situations
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, declarable, printed_in
 from services.cases.attachments.views import attachment_view
 from services.cases.declarations.domain import Declaration, active_documents
 from services.cases.declarations.views import declaration_view
+from services.cases.workflow.correction_history import documents_seen, requests_in
 
 
 def documents_view(
@@ -62,3 +64,25 @@ def documents_view(
     if own_ids:
         view["waived"] = waived
     return view
+
+
+def resolve_for_case(
+    item: dict[str, Any],
+    form: Mapping[str, Any],
+    files: Sequence[Attachment],
+    history: Sequence[Any],
+    fetched: Collection[str],
+) -> dict[str, Any]:
+    """Return the item with the documents that a case needs, and any others that were requested or provided."""
+    if not situations.has_conditions(item):
+        return item
+    requested = (code for each in requests_in(history) for code in each.documents)
+    also = {*(each.document for each in files), *requested, *documents_seen(history), *fetched}
+    return situations.resolve(item, form, also)
+
+
+def uploads_by_rule(rules: list[dict[str, Any]], files: Sequence[Attachment]) -> list[DocumentView]:
+    views = documents_view({"documents": rules}, files)["asked"]
+    for view in views:
+        view["files"] += [attachment_view(each) for each in files if each.document.startswith(f"{view['code']}--")]
+    return views

@@ -15,6 +15,7 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from contracts.questions import situations
 from services.cases import access_log, answer_rules, validation
 from services.cases import store as cases
 from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
@@ -203,7 +204,7 @@ def move_to_cases(tx: Transaction, draft: str | None, applicant: str, item: str,
         if found is None:
             continue
         described = tx.item(found[0].item, found[0].item_version).description
-        source = sources_of(described, tx.catalogue).get(evidence.document)
+        source = sources_of(situations.resolve(described, found[1]), tx.catalogue).get(evidence.document)
         if source and fits(source, found[1], content):
             _move_to_case(tx, *found, described, source, evidence, content)
     return bool(existing)

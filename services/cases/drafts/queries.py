@@ -5,6 +5,7 @@ from __future__ import annotations
 from chassis.domain.case_responses import DraftFile, DraftList, DraftRow
 from contracts import access
 from contracts.errors import NotFound
+from contracts.questions import situations
 from contracts.regions import is_within
 from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
@@ -60,6 +61,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
     description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
+    description = situations.resolve(description, answers)
     offered = fetchable_documents.described(tx, description)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}

@@ -11,6 +11,7 @@ from chassis.util import clock, pagination
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from contracts.questions import situations
 from contracts.regions import area_of
 from services.cases import access_log
 from services.cases import store as cases
@@ -91,6 +92,7 @@ def evidence_of(
         if there
         else {}
     )
+    sources = sources_of(situations.resolve(item.description, form, there), tx.catalogue)
     left = [source for document, source in sources.items() if document not in there]
     askable = {each.document for each in fetchable_documents.askable(tx, left, case.item)}
     certificates = [

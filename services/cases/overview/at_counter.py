@@ -135,5 +135,7 @@ def _entry(
         "item_name": tx.catalogue.name_of(case.item),
         "status": case.status,
         "on": None,
-        "papers": [{"code": code, "name": names.get(code, code)} for code in documents],
+        "papers": [
+            {"code": code, "name": names.get(code) or names.get(code.partition("--")[0], code)} for code in documents
+        ],
     }

@@ -15,7 +15,17 @@ from services.cases.workflow.procedure import Procedure
 def with_cells(procedure: Procedure, form: Form, answers: Mapping[str, Any]) -> Procedure:
     if not answers:
         return procedure
-    return replace(procedure, fields=frozenset(each.key for each in form.walk(answers)))
+    codes = {
+        WantedDocument(document, row).code: document.code
+        for document in form.documents
+        for row in (form.rows(document.for_each, answers) if document.for_each else [None])
+    }
+    return replace(
+        procedure,
+        fields=frozenset(each.key for each in form.walk(answers)),
+        documents=frozenset(codes),
+        may_follow=frozenset(code for code, stem in codes.items() if stem in procedure.may_follow),
+    )
 
 
 def with_labels(change: Change, requested: Sequence[Missing], form: Form, answers: Mapping[str, Any]) -> Change:

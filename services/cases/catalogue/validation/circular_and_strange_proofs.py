@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from contracts.questions import Document
 from services.cases.catalogue.document_kinds import DocumentKinds
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.validation import error_messages
@@ -52,7 +53,7 @@ class ProofGraph:
                 document_kind in self.document_kinds or document_kind not in self.issuers
                 for document_kind in document_kinds
             )
-            if document["required"] and not is_free and not _may_be_declared(item, document):
+            if Document.of(document).is_required and not is_free and not _may_be_declared(item, document):
                 yield index, document_kinds
 
     def blocked(self) -> set[str]:

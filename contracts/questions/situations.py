@@ -1,0 +1,47 @@
+"""Resolves documents that depend on answers: those of a situation (情形), and those of each row.
+
+The result is a description with ordinary documents, so that uploads, declarations and pages need not know conditions.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from contracts.questions.form import Document, Form, WantedDocument
+
+
+def has_conditions(item: Mapping[str, Any]) -> bool:
+    return any(not each.keys().isdisjoint(("only_if", "only_within", "for_each")) for each in item.get("documents", ()))
+
+
+def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[str] = ()) -> dict[str, Any]:
+    """Return the item with the documents that these answers ask for. Those in `also` follow as optional ones.
+
+    The rest are in `other_documents`, because staff may request them. `document_rules` are the unresolved ones.
+    """
+    if not has_conditions(item):
+        return item
+    form = Form.of(item)
+    wanted = {each.code: each.described for each in form.wanted(answers)}
+    others = [
+        each.described | {"required": False, "may_be_declared": False}
+        for document in form.documents
+        for each in _instances(document, form, answers)
+        if each.code not in wanted
+    ]
+    return item | {
+        "documents": [*wanted.values(), *(each for each in others if each["code"] in also)],
+        "other_documents": [each for each in others if each["code"] not in also],
+        "document_rules": item["documents"],
+    }
+
+
+def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
+    return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
+
+
+def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[WantedDocument]:
+    if document.for_each:
+        return [WantedDocument(document, row) for row in form.rows(document.for_each, answers)]
+    return [WantedDocument(document, None)]
