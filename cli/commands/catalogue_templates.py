@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 import click
 import yaml
 
+from chassis.db.database import Database
 from chassis.domain import department_codes
 from cli.common import city_context
 from cli.common.catalogue_messages import refuse
@@ -24,6 +25,8 @@ from services.cases.catalogue import cache, publishing, templates, yaml_loader
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.source import templates as short_templates
+from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.templates import Copier, Description, Named
 from services.cases.cross_region.office_directory import listed_name
 
@@ -44,6 +47,8 @@ def list_templates() -> None:
     for item in yaml_loader.shipped().all():
         parts = f" (parts: {', '.join(part.item for part in item.parts)})" if item.is_joint else ""
         click.echo(f"{item.code:<22} {item.name['zh-Hans']} / {item.name['en']}{parts}")
+    for code, name in short_templates.names().items():
+        click.echo(f"{code:<22} {name['zh-Hans']} / {name['en']}")
 
 
 @click.command("copy")
@@ -65,7 +70,7 @@ def copy_template(
     The copy has nothing of the demo's city, and says what you should compare with your own rules. A joint item is
     copied with its parts. Each goes to the usual department if the directory has it, and otherwise to --department.
     """
-    original = _template(template)
+    template = _code_of(template)
     if output is not None and output.suffix == ".yaml":
         if code not in (None, output.stem):
             raise click.BadParameter(f"the file of an item is named after its code: {code}.yaml", param_hint="--output")
@@ -77,6 +82,12 @@ def copy_template(
     owner = _department(city, departments, department, "--department")
     is_open = {each["code"] for each in city.directory["departments"] if not each.get("closed")}
     copier = Copier(catalogue, _region(city, region), is_open)
+    if template not in yaml_loader.shipped():
+        if parts:
+            raise click.BadParameter(f"{template} has no parts", param_hint="--part")
+        _copy_source(database, copier, template, owner, code or f"{template}-{copier.region.code}", output)
+        return
+    original = yaml_loader.shipped().get(template)
     try:
         copier.copy(original, owner, code, _departments_of_parts(city, departments, copier, original, parts, owner))
         new_versions = list(copier.copies.values())
@@ -88,6 +99,36 @@ def copy_template(
     except BrokenCatalogue as broken:
         refuse(map(str, broken.errors))
     _report(city, copier, output)
+
+
+def _copy_source(
+    database: Database, copier: Copier, template: str, owner: Named, code: str, output: Path | None
+) -> None:
+    """Publish or write a short template. It stays a source, so `export` gives it back for changes."""
+    if code in copier.catalogue:
+        found = copier.catalogue.get(code)
+        is_same = code.startswith(template) and (found.department, found.region) == (owner.code, copier.region.code)
+        if not is_same or found.is_withdrawn:
+            refuse([f"{code}: another or a withdrawn item has this code; choose another --code"])
+        click.echo(f"{code}: published before, and unchanged. To change it, run: onehall catalogue export {code}")
+        return
+    own: dict[str, Any] = {"code": code, "department": owner.code, "region": copier.region.code}
+    own |= {"department_name": owner.name} if owner.name else {}
+    # the copies for several districts are one service, in which a claim counts once
+    own |= {"service": template} if code == f"{template}-{copier.region.code}" else {}
+    try:
+        plan = plan_files(database, [short_templates.copy(template, own)])
+        if output is None:
+            with database.transaction() as session:
+                apply(session, plan, datetime.now(UTC))
+                note_change(session, "item", code, f"copied from {template}")
+            click.echo(f"{code}: published. To change it, run: onehall catalogue export {code}")
+        else:
+            paths = _save(output, {output / f"{code}.yaml": short_templates.text_of_copy(template, own).encode()})
+            click.echo(f"Edit, then run: onehall catalogue publish {paths[code]}")
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors))
+    click.echo("  check its legal basis, limits, fee and documents against your own rules")
 
 
 def _report(city: _City, copier: Copier, output: Path | None) -> None:
@@ -109,11 +150,12 @@ def _report(city: _City, copier: Copier, output: Path | None) -> None:
         click.echo("To change a copy, run the same command with --output FOLDER, edit the file, and publish it.")
 
 
-def _template(code: str) -> ServiceItem:
-    known = {name: item for item in yaml_loader.shipped().all() for name in (item.code, *item.name.values())}
+def _code_of(code: str) -> str:
+    names = {item.code: item.name for item in yaml_loader.shipped().all()} | short_templates.names()
+    known = {spelling: each for each, name in names.items() for spelling in (each, *name.values())}
     if code not in known:
         near = get_close_matches(code, known, n=1)
-        hint = f"did you mean {known[near[0]].code}?" if near else "`onehall catalogue templates` lists them"
+        hint = f"did you mean {known[near[0]]}?" if near else "`onehall catalogue templates` lists them"
         raise click.BadParameter(f"there is no template {code}; {hint}", param_hint="TEMPLATE")
     return known[code]
 
@@ -225,6 +267,10 @@ def _write(folder: Path, items: Iterable[Description], templates_of: Mapping[str
         ).encode()
         for item in items
     }
+    return _save(folder, texts)
+
+
+def _save(folder: Path, texts: Mapping[Path, bytes]) -> dict[str, Path]:
     try:
         for path, text in texts.items():
             if path.exists() and path.read_bytes() != text:

@@ -2,29 +2,42 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from chassis.db import finished_releases
 from chassis.db.database import Database
 from chassis.util import clock
+from contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.item_lists import ListReader
-from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source import publishing, templates
 
 LIST: Final = Path(__file__).with_suffix(".csv")
 _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
+_TEMPLATES: Final = {
+    "limited-company": {"department": "market-regulation"},
+    "road-occupation": {"department": "market-regulation", "authority": "public-security"},
+    "veteran-allowance": {"department": "civil-affairs"},
+}
+"""The short templates, each for a department in which the demo has an officer."""
 
 
 def seed_guides(database: Database) -> None:
-    """Publish the guides in a new demo. One that has run before keeps the catalogue that people have given it."""
+    """Publish the guides and the short templates in a new demo. One that has run before keeps its catalogue."""
     with database.transaction() as session:
         if store.has_items(session):
             return
+        is_upgraded = finished_releases.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     _apply(database, publishing.plan_import(database, sources))
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, codes, online=True))
+    if is_upgraded:
+        copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
+        _apply(database, replace(publishing.plan_files(database, copies), max_bulletins=0))
 
 
 def _apply(database: Database, plan: publishing.Plan) -> None:

@@ -512,6 +512,17 @@ def notices(database, citizen):
 
 
 @pytest.mark.usefixtures("hangzhou")
+def test_a_short_template_stays_a_source_when_it_is_copied(run, tmp_path):
+    command = ("copy", "road-occupation", "--department", "民政局", "--region", "西湖区")
+    assert run(*command, "--output", tmp_path)[0] == 0
+    assert "road-occupation-330106: published." in run(*command)[1]
+    assert "published before" in run(*command)[1]
+    assert run("publish", tmp_path / "road-occupation-330106.yaml")[1] == "0 new, 0 changed, 1 unchanged\n"
+    assert "kind: time-period" in run("export", "road-occupation-330106")[1]
+    assert "choose another --code" in run(*command, "--code", "elderly-card")[2]
+
+
+@pytest.mark.usefixtures("hangzhou")
 def test_a_joint_template_is_copied_once_with_its_parts(cases_database, run, tmp_path):
     command = ("copy", "birth", "--department", "民政局", "--region", "西湖区", "--part", "newborn-social-card=mzj")
     code, _, errors = run("copy", "birth", "--department", "名政局", "--region", "西湖区")

@@ -1,0 +1,77 @@
+"""Rows, sums, periods and conditions in short sources. The example is the manual's."""
+
+import re
+
+import pytest
+
+from contracts.questions import Form
+from services.cases import validation
+from services.cases.catalogue.source import templates
+from services.cases.catalogue.source.checks import check_files
+from tests.support.repository import ROOT
+
+SOURCE = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/editors/questions.md").read_text(), re.DOTALL)[0]
+
+
+@pytest.fixture
+def check(tmp_path):
+    def check(text):
+        (tmp_path / "restaurant.yaml").write_text(text)
+        return check_files([tmp_path / "restaurant.yaml"], [])
+
+    return check
+
+
+def test_the_manuals_form_asks_computes_and_wants_what_it_says(check):
+    report = check(SOURCE)
+    assert (report.errors, report.warnings) == ([], [])
+    (item,) = report.descriptions
+    form = Form.of(item)
+    holders = [{"id": "a", "name": "李桂芳", "amount": "0.0003"}, {"id": "b", "name": "王建国", "amount": "0.0001"}]
+    changes = {"holders": holders, "area": "500", "dishes": ["热食", "其他"], "lease_to": "2020-01-01"}
+    answers = form.asked(item["example"] | changes)
+    assert (answers["capital"], [row["share"] for row in answers["holders"]]) == ("0.0004", ["75", "25"])
+    errors = validation.errors_in(answers, validation.validator(item["form"]))
+    assert {each["pointer"] for each in errors} == {"/form/dishes_other", "/form/exits", "/form/lease_to"}
+    wanted = [(each.code, each.described["required"], "is_own_id" in each.described) for each in form.wanted(answers)]
+    assert wanted == [(code, True, False) for code in ("plan", "holder-id--a", "holder-id--b")]
+    assert [each.code for each in form.wanted(answers | {"situation": "moved", "area": "499.99"})] == ["old-licence"]
+    assert Form.of({"form": item["result"]["granted"]}).asked(answers | {"months": 3})["subsidy"] == "18750.00"
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "words"),
+    [
+        ("sum: [holders.amount]", "sum: [holders.amout]", "amount?"),
+        ("share: [amount,", "share: [name,", "name"),
+        ("[months, area,", "[months, aera,", "area?"),
+        ("if: {situation: new}", "if: {situation: nwe}", "situation"),
+        ("if: {situation: moved}", "if: {situaton: moved}", "situation?"),
+        ("if: {area: {from: 500}}", "if: {area: {form: 500}}", "from?"),
+        ("if: {area: {from: 500}}", "if: {area: {from: 五百}}", "area"),
+        ("for_each: holders", "for_each: holder", "holders?"),
+        ("list: banks", "list: bank", "import-list"),
+        ("list: banks", "list: banks, choices: [甲]", "does not go with list"),
+        ("list: banks", "several: true", "needs choices"),
+        ("bank: {", "lease_to: {", "lease_to already"),
+        ("name: 姓名", "id: 编号", "rename"),
+        ("name: 姓名", "name: {title: 姓名, rows: {part: 字}}", "rows cannot be here"),
+        ("title: 股东", "max: 201\n      title: 股东", "200"),
+        ("min: 1}", "min: 1.5, max: 1}", "1.5"),
+    ],
+)
+def test_an_error_is_named_once_at_its_line(check, right, wrong, words):
+    report = check(SOURCE.replace(right, wrong, 1))
+    line, errors = SOURCE.partition(right)[0].count("\n") + 1, report.describe(report.errors, "en")
+    assert [(int(each.split(":")[1]), words in each.split(": ", 2)[2]) for each in errors] == [(line, True)], errors
+
+
+def test_an_amount_alone_needs_nothing_that_the_previous_release_lacks(check):
+    (item,) = check(SOURCE.partition("asks:")[0] + "asks: {店铺: {rent: {title: 租金, kind: amount}}}").descriptions
+    assert item["form"]["properties"]["rent"].keys() == {"type", "pattern", "maxLength", "x-title"}
+
+
+@pytest.mark.parametrize("template", templates.names())
+def test_a_short_template_is_valid_in_any_city(check, template):
+    report = check(templates.text_of_copy(template, {"code": "restaurant", "department": "mzj", "region": "330106"}))
+    assert (report.errors, report.warnings) == ([], [])
