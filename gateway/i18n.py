@@ -204,6 +204,14 @@ class Catalogue:
         """Return a localised date. A date is the same in every time zone."""
         return _format_day(date.fromisoformat(iso), "long", self._locale)
 
+    def typed_day(self, text: str) -> str:
+        """Return an answer that is a date, perhaps with a time of day. A draft may have any text, which stays."""
+        day, _, time = text.partition("T")
+        try:
+            return f"{self.day(day)} {time}".rstrip()
+        except ValueError:
+            return text
+
     def last_day(self, iso: str) -> str:
         """Return a date with its day of the week, for a deadline by which somebody may have to come to a counter."""
         return _format_day(date.fromisoformat(iso), "full", self._locale)

@@ -6,6 +6,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from contracts.questions import kind_of
+
 _SHOWN = ((12, 4, 4), (10, 3, 4), (8, 1, 3))
 """How many characters of a number are shown. Each row has the minimum length of the number, and then how many
 characters are shown at its beginning and at its end. Numbers that are shorter than all of these are masked as a
@@ -15,11 +17,8 @@ whole."""
 def is_identifier(name: str, schema: Mapping[str, Any]) -> bool:
     """Return whether a field of a form identifies a person. This is known by its format, and for phone numbers of older
     items by the field's name."""
-    return schema.get("format") in ("citizen-id", "identity-document", "email", "telephone") or name.split("_")[-1] in (
-        "telephone",
-        "phone",
-        "mobile",
-    )
+    is_named_phone = name.replace("-", "_").split("_")[-1] in ("telephone", "phone", "mobile")
+    return is_named_phone or ("format" in schema and kind_of(schema) in ("id-number", "email", "phone", "bank-card"))
 
 
 def mask_name(name: str) -> str:

@@ -49,6 +49,16 @@ def unit_of(field: Mapping[str, Any]) -> str:
     return str(field.get("x-unit", {}).get("zh-Hans", "元" if field.get("x-kind") == "amount" else ""))
 
 
+def units_of(field: Mapping[str, Any]) -> dict[str, str]:
+    """Return the unit in each language. It is empty if there is none."""
+    yuan = {"zh-Hans": "元", "zh-Hant": "元", "en": "yuan"}
+    return dict(field.get("x-unit", yuan if field.get("x-kind") == "amount" else {}))
+
+
+def with_unit(number: object, unit: str) -> str:
+    return f"{number}{'' if unit in ('', '%') else ' '}{unit}"
+
+
 def places_of(field: Mapping[str, Any]) -> int:
     return int(field.get("x-decimals", _FEN))
 

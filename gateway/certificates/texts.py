@@ -10,6 +10,7 @@ from typing import Any, Final
 import segno
 
 from chassis.domain import site_colour
+from contracts.questions import decimals
 from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
 
@@ -129,13 +130,15 @@ def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, 
 def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
     """Return an answer as people read it. `field` has its `value`, `format` and `labels`."""
     value = field["value"]
+    if isinstance(value, list):
+        return translate("list.comma").join(answer_in_words(field | {"value": each}, translate) for each in value)
     if isinstance(value, bool):
         return translate("form.yes" if value else "form.no")
     if str(value) in field["labels"]:
         return translate.pick(field["labels"][str(value)])
-    if field["format"] == "date":
-        return translate.day(str(value))
-    return str(value)
+    if field["format"] in ("date", "day-time"):
+        return translate.typed_day(str(value))
+    return decimals.with_unit(value, translate.pick(field.get("unit")))
 
 
 def granted_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:

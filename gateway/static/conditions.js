@@ -15,8 +15,13 @@
     // a question may depend on another conditional one, so repeat this until nothing changes
     for (let round = 0; round <= parts.length; round += 1) {
       let changed = false;
+      // only pages with comparisons or computed values load numbers.js
+      const numbers = window.onehallNumbers;
+      numbers?.compute();
       for (const part of parts) {
-        const asked = isMet(part.dataset.showIf, part.form);
+        const { showIf, showWithin } = part.dataset;
+        if (showWithin && !numbers) continue;
+        const asked = isMet(showIf, part.form) && (!showWithin || numbers.isWithin(showWithin, part.form));
         changed = changed || part.hidden === asked;
         part.hidden = !asked;
         part.disabled = !asked;

@@ -19,7 +19,7 @@ from gateway.web.templates import STATIC, static_url, style
 router = APIRouter(prefix=APP_CHANNEL.base)
 
 WORKER = STATIC / "app" / "worker.js"
-_SCRIPTS = ("print.js", "older-browsers.js", "keyboard.js", "conditions.js", "lengths.js")
+_SCRIPTS = ("print.js", "older-browsers.js", "keyboard.js", "conditions.js", "numbers.js", "lengths.js")
 
 
 @router.get("/manifest/{language}")

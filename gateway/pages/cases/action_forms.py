@@ -10,7 +10,7 @@ from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile, HistoryEntry
 from contracts.correction_reasons import OTHER, with_reason
-from contracts.questions import situations
+from contracts.questions import Form, situations
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN
@@ -108,9 +108,9 @@ def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Cor
         return None
     things = _things(name, file["choices"].get(name, []), file, translate)
     if "again" not in file:
-        properties = file["item"].get("form", {}).get("properties", {})
+        answers = Form.of(file["item"]).walk(file["case"].get("form") or {})
         things += [
-            ("missing_field", field, translate.pick(schema.get("x-title"))) for field, schema in properties.items()
+            ("missing_field", each.key, translate.pick(each.title)) for each in answers if not each.question.computed
         ]
     ticked = None
     if "_version" not in posted:

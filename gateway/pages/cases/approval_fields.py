@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from typing import Any, Final
 
 from starlette.datastructures import FormData
@@ -10,8 +11,10 @@ from starlette.datastructures import FormData
 from chassis.domain.case_responses import CaseFile
 from contracts import typed
 from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
+from contracts.questions.question import questions_of
 from gateway.certificates.texts import granted_in_words
 from gateway.i18n import Catalogue
+from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, text_in
@@ -35,20 +38,29 @@ def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iter
     All names begin with `granted.`, because the page has the fields of other actions, too.
     """
     described = file["item"].get("result", {}).get("granted", {})
-    fields = {
-        f"{_PREFIX}{name}": field for name, field in described.get("properties", {}).items() if _NUMBER not in field
-    }
-    needed = [f"{_PREFIX}{name}" for name in described.get("required", ())]
+    fields = {name: each.schema for name, each in questions_of(described).items() if _NUMBER not in each.schema}
     examples = {name: field["examples"][0] for name, field in fields.items() if field.get("examples")}
-    schema = {"type": "object", "properties": fields, "required": needed}
-    form = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
-    named = [
-        field_error | {"pointer": field_error["pointer"].replace(_POINTER, f"/{_PREFIX}", 1)} for field_error in errors
-    ]
-    if SENT not in posted and (before := file.get("granted_before")):
-        content = {f"{_PREFIX}{name}": value for name, value in before.items() if f"{_PREFIX}{name}" in fields}
-        return FilledForm.filled(form, content, translate).with_errors(named)
-    return FilledForm.posted(form, posted, translate).with_errors(named)
+    schema = {"properties": fields, "required": described.get("required", ())}
+    item = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
+    given = {name: value_of(field, posted.getlist(f"{_PREFIX}{name}")) for name, field in fields.items()}
+    if SENT not in posted:
+        given |= file.get("granted_before") or {}
+    # a computed field may read the applicant's answers
+    answers = file["case"]["form"] if any("x-computed" in each for each in fields.values()) else {}
+    form = FilledForm.filled(
+        item, {name: each for name, each in (answers | given).items() if each is not None}, translate
+    )
+    section = Section("", tuple(map(_prefixed, form.sections[0].fields)))
+    return replace(form, sections=(section,)).with_errors(
+        [each | {"pointer": each["pointer"].replace(_POINTER, f"/{_PREFIX}", 1)} for each in errors]
+    )
+
+
+def _prefixed(field: Field) -> Field:
+    formula = field.formula
+    if formula:
+        formula = {**formula, "operands": [{**each, "name": _PREFIX + each["name"]} for each in formula["operands"]]}
+    return replace(field, name=_PREFIX + field.name, formula=formula)
 
 
 def marker_value(item: Mapping[str, Any]) -> str:

@@ -28,6 +28,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.action_forms import Choice, Correction
 from gateway.pages.documents import missing_certificate_photo
+from gateway.pages.forms.rows import group_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
@@ -47,6 +48,15 @@ class Answer:
     value: str
     is_different: bool
     ask: Choice | None
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    title: str
+    columns: dict[str, str]
+    """The titles of the columns, by their names."""
+    rows: dict[str, dict[str, Answer]]
+    """The cells, by the title of their row and the name of their column."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +96,8 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),
         "waived": [name for code, name in action_forms.documents_of(file, page.translate) if code in waived],
-        "rows": _rows(common["form"], documents, file, correction),
+        "rows": (rows := _rows(common["form"], documents, file, correction)),
+        "tables": _tables(common["form"], rows, correction),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
         "unanswered": unanswered,
         "others": _others(file, common, correction, with_files),
@@ -204,11 +215,34 @@ def _rows(
     for field in form.answered if form else ():
         value = form.answer(field, masked=False) if form else ""
         answer = Answer(field.label, value, field.name in differing, can_be_asked.get(field.name))
-        schema = file["item"]["form"]["properties"][field.name]
-        beside.get(schema.get("x-shown-by", ""), others).append(answer)
+        if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
+            beside.get(document, others).append(answer)
     rows = [Row([each], beside[each["code"]]) for each in documents if beside[each["code"]]]
     left = [each for each in documents if not beside[each["code"]]]
     return [*rows, Row(left, others)] if left or others else rows
+
+
+def _tables(form: FilledForm | None, rows: Sequence[Row], correction: Correction | None) -> list[Table]:
+    """Return a table for each repeating group. A cell that is also shown beside a document has its checkbox there."""
+    if form is None or not form.has_rows:
+        return []
+    placed = {each.ask.value for row in rows for each in row.answers if each.ask}
+    tables = {each.name: Table(each.label, {}, {}) for each in form.answered if each.kind == "rows"}
+    cells = [
+        (group_of(each.name), each.name.rpartition("-")[2], each)
+        for part in form.sections
+        for each in part.fields
+        if each.row_title
+    ]
+    asked = {(group, column) for group, column, cell in cells if cell.is_asked}
+    for group, column, cell in cells:
+        if (group, column) in asked:
+            tables[group].columns[column] = cell.own_label
+        if cell.is_asked:
+            ask = correction.fields.get(cell.name) if correction and cell.name not in placed else None
+            answer = Answer(cell.label, form.answer(cell, masked=False), is_different=False, ask=ask)
+            tables[group].rows.setdefault(cell.row_title, {})[column] = answer
+    return list(tables.values())
 
 
 def _lacking(file: CaseFile, common: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -86,7 +86,9 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
 
 def _field(page: Page, item: dict[str, Any], question: dict[str, Any]) -> Field:
     field = build_field(item, question["field"], question["value"], page.translate, is_asked=True, is_required=True)
-    return replace(field, show_if={}, source=source_of(page, question["source"]) if question["source"] else "")
+    return replace(
+        field, show_if={}, show_within={}, source=source_of(page, question["source"]) if question["source"] else ""
+    )
 
 
 def _with_error(field: Field, typed: Mapping[str, str], errors: Mapping[str, str]) -> Field:

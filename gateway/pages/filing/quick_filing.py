@@ -204,7 +204,7 @@ def _page(
     wrong |= {field.name for section in form.sections for field in section.fields if field.doubt}
     to_ask = {*item["confirmation"]["asks"], *wrong}
     # also ask questions that depend on one of these
-    to_ask |= {each.name for part in form.sections for each in part.fields if not to_ask.isdisjoint(each.show_if)}
+    to_ask |= {each.name for part in form.sections for each in part.fields if not to_ask.isdisjoint(each.depends_on)}
     names = document_names(item, page.translate)
     registers = [each for each in found.get("registers", ()) if each["status"] == "used"]
     issuers = {each["document"]: each.get("issued_by") or source_of(each, page.translate) for each in registers}

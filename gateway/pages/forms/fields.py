@@ -9,12 +9,19 @@ from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Any, Final
 
-from contracts.typed_forms import ONE_LINE, as_meant
+from chassis.domain import shared_lists
+from contracts.questions import Kind, decimals, kind_of
+from contracts.questions.question import DECIMALS, ONE_LINE
+from contracts.typed_forms import as_meant
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier
+from gateway.pages.forms.formulas import Formula
 
 LIST_FROM = 8
 """The number of choices from which on a field is a drop-down list. With fewer choices, all are shown at once."""
+
+SEARCH_FROM: Final = 60
+"""The length from which on people type into a shared list, and the browser proposes entries."""
 
 _TRUE, _FALSE = "true", "false"
 _DIGITS: Final = r"\d|\\d|\[(?:\d-\d|\d)+\]|\{\d+(?:,\d*)?\}|[*+?|)]|\((?:\?:)?"
@@ -22,7 +29,7 @@ _ONLY_DIGITS: Final = re.compile(rf"\^(?:{_DIGITS})+\$")
 _ONLY_AMOUNTS: Final = re.compile(rf"\^(?:{_DIGITS}|\\\.|\[(?:\d-\d|\d)*\.(?:\d-\d|\d)*\])+\$")
 """Match the patterns (`pattern` in JSON Schema) of texts that have nothing but digits, and perhaps a decimal point.
 Amounts of money are such texts, since numbers would be rounded."""
-_INPUT_TYPES = {"email": "email", "date": "date", "uri": "url"}
+_INPUT_TYPES = {"email": "email", "date": "date", "day-time": "datetime-local", "uri": "url"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,8 +40,8 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field of a form. `control` is the template macro that draws it: text, date, textarea, radios, select or
-    checkboxes."""
+    """A field of a form. `control` is the template macro that draws it: text, textarea, radios, select,
+    checkboxes, computed or rows."""
 
     name: str
     label: str
@@ -54,6 +61,8 @@ class Field:
     show_if: Mapping[str, list[str]] = field(default_factory=dict)
     """The condition under which the field is shown, or empty if it always is. It names other fields, each with some
     values. Each of these fields must have one of its values."""
+    show_within: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The rest of that condition: the bounds of numbers and days."""
     needed_if: Mapping[str, list[str]] = field(default_factory=dict)
     """The answers that make this one necessary, in the form of `show_if`. It is empty if no answer decides that."""
     needed_when: str = ""
@@ -76,6 +85,30 @@ class Field:
     """The checksum that the form posts to say that its reader has seen the warning."""
     listed: RowList | None = None
     """The list of a repeating group (`gateway.pages.forms.rows.with_lists`)."""
+    kind: Kind = "text"
+    schema: Mapping[str, Any] = field(default_factory=dict)
+    unit: str = ""
+    formula: Formula | None = None
+    row_title: str = ""
+    """The title of a cell's row, with which its label begins."""
+
+    @property
+    def own_label(self) -> str:
+        return self.label.removeprefix(self.row_title).lstrip("：: ")
+
+    @property
+    def depends_on(self) -> set[str]:
+        """The questions whose answers decide whether this one is shown."""
+        return {*self.show_if, *self.show_within}
+
+    @property
+    def chinese_unit(self) -> str:
+        return decimals.unit_of(self.schema)
+
+    @property
+    def entries(self) -> shared_lists.ChoiceList:
+        """The shared list. It is not copied into `choices`, because each of 200 rows may have thousands of entries."""
+        return shared_lists.get(self.schema.get("x-list", ""))
 
     @property
     def has_answer(self) -> bool:
@@ -85,12 +118,13 @@ class Field:
     def is_short(self) -> bool:
         return self.max_length is not None and self.max_length <= 25
 
-    def shown(self, value: Any) -> str:
+    def shown(self, value: Any, comma: str = ", ") -> str:
         """Return a value of this field in words, with the labels of its choices."""
         labels = {choice.value: choice.label for choice in self.choices}
         posted = as_posted(value)
         parts = posted if isinstance(posted, list) else [posted]
-        return ", ".join(labels.get(part, part) for part in map(str, parts))
+        text = comma.join(labels.get(part, part) for part in map(str, parts))
+        return text if decimals.number_of(text) is None else decimals.with_unit(text, self.unit)
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,26 +165,31 @@ def build_field(
     needed_if: Mapping[str, list[str]] = MappingProxyType({}),
 ) -> Field:
     schema = item["form"]["properties"][name]
-    choices = _choices(schema, translate)
+    kind = kind_of(schema)
+    choices = _choices(schema, translate, value)
     return Field(
         name=name,
         label=translate.pick(schema.get("x-title")) or name,
         hint=translate.pick(schema.get("x-hint")),
-        control=_control(schema, choices),
-        input_type=_INPUT_TYPES.get(schema.get("format", ""), "text"),
+        kind=kind,
+        schema=schema,
+        unit=translate.pick(decimals.units_of(schema)),
+        control=_control(kind, schema, choices),
+        input_type=_INPUT_TYPES.get(schema.get("format", kind), "text"),
         # a field with a default always has an answer, so do not mark it as optional
-        is_required=is_required or "default" in schema,
+        is_required=is_required or "default" in schema or "x-computed" in schema,
         max_length=schema.get("maxLength"),
         choices=choices,
         value=as_posted(value),
         preset=as_posted(schema.get("default")),
-        input_mode=_input_mode(schema),
+        input_mode=_input_mode(kind, schema),
+        show_within=schema.get("x-show-within", {}),
         show_if={other: posted_values(values) for other, values in schema.get("x-show-if", {}).items()},
         needed_if=needed_if,
         needed_when=_needed_when(item["form"]["properties"], needed_if, translate),
         is_asked=is_asked,
         is_identifier=is_identifier(name, schema),
-        example=as_posted(item.get("example", {}).get(name)),
+        example="" if kind == "rows" else as_posted(item.get("example", {}).get(name)),
         known=schema.get("x-known", ""),
     )
 
@@ -169,7 +208,9 @@ def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str
     return " ".join(sentences)
 
 
-def _choices(schema: Mapping[str, Any], translate: Catalogue) -> tuple[Choice, ...]:
+def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = None) -> tuple[Choice, ...]:
+    if "x-list" in schema and len(entries := shared_lists.get(schema["x-list"])) < SEARCH_FROM:
+        return tuple(Choice(*each) for each in entries.options(translate.language, chosen))
     if schema.get("type") == "boolean":
         return (Choice(_TRUE, translate("form.yes")), Choice(_FALSE, translate("form.no")))
     labels = schema.get("x-labels", {})
@@ -177,26 +218,30 @@ def _choices(schema: Mapping[str, Any], translate: Catalogue) -> tuple[Choice, .
     return tuple(Choice(str(value), translate.pick(labels.get(str(value))) or str(value)) for value in values)
 
 
-def _control(schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
-    if schema.get("x-kind") == "rows":
+def _control(kind: Kind, schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
+    if kind == "rows":
         return "rows"
     if "x-computed" in schema:
         return "computed"
-    if schema.get("type") == "array":
+    if kind == "choices":
         return "checkboxes"
     if choices:
         # a list is enough if there is a default, since people seldom change it
         return "select" if len(choices) >= LIST_FROM or "default" in schema else "radios"
-    return "textarea" if schema.get("maxLength", 0) > ONE_LINE and "format" not in schema else "text"
+    is_long = kind != "list" and schema.get("maxLength", 0) > ONE_LINE and "format" not in schema
+    return "textarea" if is_long else "text"
 
 
-def _input_mode(schema: Mapping[str, Any]) -> str:
+def _input_mode(kind: Kind, schema: Mapping[str, Any]) -> str:
     """Return the keyboard that a phone should show for a field (`inputmode`). The one with digits has no minus, so it
     is only for fields in which nothing but digits can be valid. The telephone keyboard has the plus before a country's
     code."""
+    # the kind may follow from a title such as 联系人及电话, whose answer has letters, too
     if schema.get("x-known") == "phone" or schema.get("format") == "telephone":
         return "tel"
-    if _ONLY_DIGITS.fullmatch(schema.get("pattern", "")):
+    if kind in DECIMALS:
+        return "" if schema.get("x-minimum", "").startswith("-") else "decimal"
+    if kind == "bank-card" or _ONLY_DIGITS.fullmatch(schema.get("pattern", "")):
         return "numeric"
     if _ONLY_AMOUNTS.fullmatch(schema.get("pattern", "")):
         return "decimal"
@@ -215,6 +260,8 @@ def value_of(schema: Mapping[str, Any], posted: list[Any]) -> Any:
         return None
     if schema.get("type") == "boolean":
         return {_TRUE: True, _FALSE: False}.get(values[0], values[0])
+    if "x-list" in schema:
+        return shared_lists.get(schema["x-list"]).find(values[0]) or values[0]
     return values if is_list else values[0]
 
 

@@ -9,19 +9,20 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import takewhile
+from itertools import groupby, takewhile
 from typing import Any
 
 from chassis.domain.case_responses import DraftConflict
 from contracts.errors import Fault
-from contracts.questions import Form, flatten
+from contracts.questions import Condition, Form, flatten
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
-from gateway.pages.forms.conditional_fields import needed_if, required, visible_fields
-from gateway.pages.forms.fields import Field, Section, build_field, value_of
+from gateway.pages.forms.fields import Field, Section, build_field, posted_values, value_of
+from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
 from gateway.problems import describe_error
 
+_MAX_PROPOSALS = 8
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
 have this name."""
@@ -45,29 +46,27 @@ class FilledForm:
 
     @classmethod
     def filled(cls, item: dict[str, Any], content: dict[str, Any], translate: Catalogue) -> FilledForm:
+        stored = Form.of(item)
+        titles = {row.key: row.title for group in stored.groups for row in stored.rows(group.name, content)}
         item, flat = flatten(item, content)
-        form = item["form"]
-        shown, needed, conditional = (
-            {each.key for each in Form.of(item).walk(flat) if each.is_asked},
-            required(form, flat),
-            needed_if(form),
-        )
-        sections = tuple(
-            Section(
-                translate.pick(part.get("title")),
-                tuple(
-                    build_field(
-                        item,
-                        name,
-                        flat.get(name),
-                        translate,
-                        is_asked=name in shown,
-                        is_required=name in needed,
-                        needed_if=conditional.get(name, {}),
-                    )
-                    for name in part["fields"]
-                ),
+        form, fields = Form.of(item) if stored.groups else stored, {}
+        formulas = formulas_of(form, flat)
+        for each in form.walk(flat):
+            needed_if = {name: posted_values([*values]) for name, values in each.question.needed_if.one_of.items()}
+            field = build_field(
+                item,
+                each.key,
+                each.value,
+                translate,
+                is_asked=each.is_asked,
+                is_required=each.is_required,
+                needed_if=needed_if,
             )
+            if (title := titles.get(each.key.rpartition("-")[0])) or each.key in formulas:
+                field = replace(field, row_title=translate.pick(title), formula=formulas.get(each.key))
+            fields[each.key] = field
+        sections = tuple(
+            Section(translate.pick(part.get("title")), tuple(fields[name] for name in part["fields"]))
             for part in item["layout"]
         )
         return cls(sections, content, translate)._with_warnings(warnings_in(item, flat, translate))
@@ -80,10 +79,11 @@ class FilledForm:
         A question can be hidden by the answer to another one. Its own answer is then left out. If only a part of the
         form was posted (`is_whole` is false), nobody can tell which questions are hidden, so all answers stay.
         """
-        properties = item["form"]["properties"]
-        read = {name: value_of(schema, posted.getlist(name)) for name, schema in properties.items()}
+        form = Form.of(item)
+        typed = [each for each in form.questions.values() if each.kind != "rows" and not each.computed]
+        read = {each.name: value_of(each.schema, posted.getlist(each.name)) for each in typed}
         content = {name: value for name, value in read.items() if value is not None}
-        shown = visible_fields(item["form"], content) if is_whole else properties.keys()
+        shown = form.asked(content) if is_whole else content
         return cls.filled(item, {name: value for name, value in content.items() if name in shown}, translate)
 
     def page_of(self, numbers: Collection[int]) -> FilledForm:
@@ -106,7 +106,7 @@ class FilledForm:
         are marked as new. Otherwise return `None`. Scripts show such questions at once, so this is for pages without
         them."""
         before = {*posted.getlist(ASKED), *self.content}
-        new = {each.name for each in self._fields() if each.show_if and each.is_asked} - before
+        new = {each.name for each in self._fields() if each.depends_on and each.is_asked and not each.formula} - before
         # beside their list, cells have no fields
         new = {name for name in new if "-" not in name} if self.has_rows else new
         if not new:
@@ -179,7 +179,17 @@ class FilledForm:
             return ""
         if field_error["rule"] == "pattern" and (right := field.example or field.hint):
             return self.translate("form.like", example=right)
-        return describe_error(field_error, self.translate)
+        rule, value = field_error["rule"], field_error.get("value")
+        if rule == "x-list" and (found := field.entries.search(str(field.value))):
+            labels = (field.entries.label(each, self.translate.language) for each in found[:_MAX_PROPOSALS])
+            return self.translate("answer.proposals", entries=self.translate("list.comma").join(labels))
+        if rule in ("minimum", "maximum"):
+            value = field.shown(value)
+        elif rule == "x-not-before":
+            value = self.translate.typed_day(str(value))
+        if (own := f"rule.{field.control}.{rule}") in self.translate:
+            return self.translate(own, value=value)
+        return describe_error({**field_error, "value": value}, self.translate)
 
     def _error_text(self, field_error: Fault, documents: Mapping[str, str]) -> str:
         name = documents.get(field_error["pointer"].removeprefix("/documents/").removeprefix("/declarations/"))
@@ -259,24 +269,22 @@ class FilledForm:
         return [each for each in self._fields() if each.is_asked and each.has_answer]
 
     def shown(self, *, masked: bool) -> list[tuple[str, list[tuple[str, str]]]]:
-        """Return the answers as text, for reading: for each section, pairs of a label and an answer. Questions without
-        an answer are left out.
+        """Return the answers as text, for reading: for each section and row, pairs of a label and an answer. Questions
+        without an answer are left out.
 
         `masked` hides most characters of ID numbers, phone numbers and email addresses. Staff who decide by them need
         them in full.
         """
-        sections = [
-            (
-                section.title,
-                [
-                    (each.label, self.answer(each, masked=masked))
-                    for each in section.fields
-                    if each.is_asked and each.has_answer
-                ],
-            )
+        return [
+            (row_title or section.title, self._lines(list(fields), masked=masked))
             for section in self.sections
+            for row_title, fields in groupby(
+                (each for each in section.fields if each.is_asked and each.has_answer), lambda each: each.row_title
+            )
         ]
-        return [section for section in sections if section[1]]
+
+    def _lines(self, fields: list[Field], *, masked: bool) -> list[tuple[str, str]]:
+        return [(each.own_label, self.answer(each, masked=masked)) for each in fields]
 
     def changed_from(self, saved: Mapping[str, Any]) -> list[tuple[str, str]]:
         """Return the answers that differ from `saved` ones as text, in pairs of a label and an answer. A preset choice
@@ -291,7 +299,13 @@ class FilledForm:
     def answer(self, field: Field, *, masked: bool) -> str:
         if masked and field.is_identifier:
             return mask(str(field.value))
-        return self.translate.day(field.value) if field.input_type == "date" else field.shown(field.value)
+        if field.kind == "rows":
+            return self.translate("rows.count", number=len(field.value))
+        if field.kind == "list":
+            return field.entries.label(str(field.value), self.translate.language)
+        if field.kind in ("date", "day-time"):
+            return self.translate.typed_day(str(field.value))
+        return field.shown(field.value, self.translate("list.comma"))
 
     def overseen(self, field: Field) -> str:
         """Return an answer as text for a kiosk. Personal data in it is masked, and so are names, since other people may
@@ -314,14 +328,18 @@ class FilledForm:
 def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
     """Return the field for a page that has only a part of the form. Conditions that depend on answers of other pages
     are removed. Return `None` if such an answer hides the field."""
-    for other in field.show_if.keys() & other_pages.keys():
-        if not other_pages[other].is_asked or other_pages[other].value not in field.show_if[other]:
-            return None
+    elsewhere = Condition(
+        {name: values for name, values in field.show_if.items() if name in other_pages},
+        {name: bounds for name, bounds in field.show_within.items() if name in other_pages},
+    )
+    if not elsewhere.is_met({name: other_pages[name].value for name in elsewhere.names if other_pages[name].is_asked}):
+        return None
     # `is_required` follows from the answers on other pages. As long as one is missing, the page says what decides it
     is_decided = any(name in other_pages and other_pages[name].has_answer for name in field.needed_if)
     return replace(
         field,
         show_if={name: values for name, values in field.show_if.items() if name not in other_pages},
+        show_within={name: bounds for name, bounds in field.show_within.items() if name not in other_pages},
         needed_if={} if is_decided else field.needed_if,
     )
 

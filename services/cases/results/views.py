@@ -7,6 +7,7 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
 
+from contracts.questions import decimals
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
 from services.cases.cross_region.contacts import contacts_of_case
@@ -84,9 +85,10 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
             "name": name,
             "title": label_of(item.description, name),
             "value": money_format.normalized(known[name], value),
-            "format": known[name].get("format"),
+            "format": known[name].get("format", known[name].get("x-kind")),
             "labels": identity_document_labels.labels_of(name, known, content.fields),
         }
+        | ({"unit": unit} if (unit := decimals.units_of(known[name])) else {})
         for name, value in content.fields.items()
         if name in known and (known[name].get(PUBLIC) or not is_public)
     ]

@@ -9,7 +9,6 @@ import pytest
 
 from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES
-from gateway.pages.forms.conditional_fields import required, visible_fields
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import static_url
 from services.cases import answer_rules, validation
@@ -129,12 +128,30 @@ def test_a_draft_keeps_what_its_script_sends() -> None:
     assert rpc.of("cases.save_draft") == [("k-1", "elderly-card", {"postal_code": "638000"}, 0)]
 
 
+def all_fields(form: dict[str, Any], answers: dict[str, Any]) -> Any:
+    item = {"form": form, "layout": [{"fields": list(form["properties"])}]}
+    return FilledForm.filled(item, answers, EN).sections[0].fields
+
+
+def required(form: dict[str, Any], answers: dict[str, Any]) -> set[str]:
+    return {each.name for each in all_fields(form, answers) if each.is_required}
+
+
+def visible_fields(form: dict[str, Any], answers: dict[str, Any]) -> set[str]:
+    return {each.name for each in all_fields(form, answers) if each.is_asked}
+
+
 def test_what_is_needed_follows_from_the_answers() -> None:
     assert "postal_code" in required(FORM, {"delivery": "post"})
     birth = shipped().get("birth-registration").description["form"]
     assert "father_name" in required(birth, {"register_with": "father"})
     assert "father_name" not in required(birth, {"register_with": "mother"})
-    form = {"required": ["a"], "properties": {}, "if": {"required": ["b"]}, "else": {"required": ["c"]}}
+    form = {
+        "required": ["a"],
+        "properties": {"a": {}, "b": {}, "c": {}},
+        "if": {"required": ["b"]},
+        "else": {"required": ["c"]},
+    }
     assert required(form, {}) == {"a", "c"}
 
 
