@@ -14,6 +14,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile, DraftConflict
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
+from contracts.questions import flatten
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
 from gateway.pages.cases.detail import documents_context, show_page
@@ -199,7 +200,8 @@ def _corrected_since(file: CaseFile, form: FilledForm, version: int) -> list[Dra
 
 async def show_over(page: Page, file: CaseFile, form: FilledForm) -> Response:
     """Say that staff no longer wait for a correction, and show the answers that were typed for it."""
-    number, typed = file["case"]["number"], form.changed_from(file["case"]["form"])
+    new, saved = (flatten(file["item"], answers)[1] for answers in (form.content, file["case"]["form"]))
+    number, typed = file["case"]["number"], replace(form, content=new).changed_from(saved)
     if not typed or page.channel is KIOSK_CHANNEL:
         return await show_page(page, number, 409, page.translate("correct.over"))
     return edit_conflicts.show_unsaved(

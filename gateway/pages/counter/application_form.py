@@ -77,7 +77,6 @@ EVERY_DOCUMENT: Final = "_every_paper"
 SEEN_REPEATS: Final = "_repeat"
 """The name of the hidden fields with the numbers of cases of which the page has warned the clerk, because they have the
 same answers."""
-MAX_DOCUMENTS: Final = 50
 
 
 @router.post("/items/{code:code}/form")
@@ -224,7 +223,7 @@ def _ticks_in(posted: FormData) -> Ticks:
 
 
 def _documents_in(posted: FormData) -> list[str]:
-    return [str(code)[:64] for code in posted.getlist(DOCUMENTS)[:MAX_DOCUMENTS]]
+    return [str(code)[:64] for code in posted.getlist(DOCUMENTS)]
 
 
 def _document_errors(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:

@@ -159,7 +159,8 @@ def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
     form = opened.page_of(group, opened.form).with_unseen_warnings(posted)
     if more := form.without_gaps().newly_asked(posted):
         return _page(opened, group, opened.without_early_days(more))
-    if form.wrong_fields:
+    # a share may be within its limits only with further rows, so it is the list that refuses it
+    if any(not (each.row_title and each.formula) or form.has_rows for each in form.wrong_fields):
         return _page(opened, group, opened.without_early_days(form), status=422)
     return RedirectResponse(opened.list_of(group) if "-" in group else opened.after(group).address, 303)
 

@@ -70,7 +70,7 @@ class Answer:
     fault: str
     doubt: str
     address: str
-    """The URL of the question."""
+    """The URL of the question. A computed answer has none."""
 
     @property
     def is_left_out(self) -> bool:
@@ -329,7 +329,7 @@ def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:
                 source=field.source,
                 fault=field.fault,
                 doubt=field.doubt,
-                address=opened.question_at(field.name),
+                address="" if field.control == "computed" else opened.question_at(field.name),
             )
             for field in section.fields
             if field.is_asked and (field.has_answer or field.control != "computed")

@@ -15,8 +15,7 @@ from gateway.pages.forms.fields import Field
 from gateway.pages.forms.rows import pressed_row
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.pages.forms.whole_form import passed_on
-from gateway.pages.kiosk.filing.list_search import is_search
-from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, next_cell, show
+from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, is_search, next_cell, show
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -39,7 +38,7 @@ async def change_answer(page: ThisPage, number: str) -> Response:
         posted = FormData([*posted.multi_items(), *((name, value) for value in posted.getlist(BEFORE))])
     form = corrected_form(page, file, posted)
     answered = field_named(form, name)
-    if answered and is_search(file["item"], answered):
+    if answered and is_search(answered):
         return _ask(page, file, form, posted, answered)
     field = field_named(form, text_in(posted, CHANGED)) or next_cell(form, pressed_row(posted, file["item"]) or name)
     if field is None or field.control == "rows":

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.questions import flatten, kind_of
+from contracts.questions import flatten
 from gateway.pages.forms.fields import Field
 
 _MAX_LENGTH: Final = 15
@@ -32,10 +32,9 @@ def keys_of(item: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -
     """Return the on-screen keys for a question. Return `None` if its answer is chosen from a list or needs letters."""
     item, answers = flatten(item, answers)
     form = item["form"]
-    schema = form["properties"][field.name]
     if field.control != "text":
         return None
-    match kind_of(schema):
+    match field.kind:
         case "date":
             return Keys("digits", 8, "4 2 2", "-")
         case "day-time":
@@ -43,11 +42,10 @@ def keys_of(item: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -
         case "bank-card":
             return Keys("digits", 19, "4 4 4 4")
         case "amount" | "decimal":
-            # the keypad has no minus
-            return None if schema.get("x-minimum", "").startswith("-") else Keys("decimal", _MAX_LENGTH)
+            return Keys("decimal", _MAX_LENGTH) if field.input_mode == "decimal" else None
         case "id-number":
             # the numbers of other identity documents have letters
-            kind = schema.get("x-document")
+            kind = field.schema.get("x-document")
             is_card = kind is None or answers.get(kind, form["properties"][kind].get("default")) == _ID_NUMBER
             return Keys("document", 18, "6 8 4") if is_card else None
     if field.input_mode in ("numeric", "tel"):

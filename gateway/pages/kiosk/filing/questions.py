@@ -17,15 +17,15 @@ from contracts.questions import Form
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
-from gateway.pages.forms.fields import Field
+from gateway.pages.forms.fields import Choice, Field
 from gateway.pages.forms.rows import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.kiosk.filing.list_search import list_of, proposals
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/drafts")
 
+MAX_PROPOSALS: Final = 6
 CHANGED: Final = "_change"
 """The name of the field with the question whose answer the person wants to change."""
 KEPT: Final = "_kept"
@@ -78,6 +78,18 @@ def _is_missing(field: Field) -> bool:
     return field.is_required and not field.has_answer and not field.preset
 
 
+def is_search(field: Field) -> bool:
+    """Return whether the answer to a question with a long list is none of its entries yet."""
+    return field.kind == "list" and field.has_answer and field.value not in field.entries
+
+
+def _proposals(field: Field, language: str) -> list[Choice]:
+    """A long list does not fit on the screen, so people type a part of an entry, and touch a match."""
+    entries = field.entries
+    found = entries.search(field.value) if is_search(field) else [each for each, _ in entries.options(language)]
+    return [Choice(each, entries.label(each, language)) for each in found[:MAX_PROPOSALS]]
+
+
 def show(
     page: Page,
     item: dict[str, Any],
@@ -89,11 +101,10 @@ def show(
     """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet.
     `existing` then has the person's open applications and valid results."""
     field, proposed = question.field, None
-    if (entries := list_of(item, field)) is not None:
-        proposed = proposals(entries, field.value, page.translate.language)
+    if field.kind == "list":
+        proposed = _proposals(field, page.translate.language)
         # a search that has found something is no mistake
-        is_found = proposed and field.has_answer and field.value not in entries
-        field = replace(field, control="text", fault="" if is_found else field.fault)
+        field = replace(field, control="text", fault="" if proposed and is_search(field) else field.fault)
     registers = [each for each in found.get("registers", ()) if field.name in each["filled"]] if found else []
     return page.render(
         "kiosk/question.html",

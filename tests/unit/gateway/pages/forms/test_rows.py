@@ -143,6 +143,7 @@ def test_row_that_was_changed_elsewhere_is_shown_before_it_is_removed(path: str)
     assert draft.form["holders"] == HOLDERS[1:]
 
 
+@pytest.mark.slow
 def test_full_list_states_its_limit_and_can_be_posted() -> None:
     draft = MergedDraft(holders=[THIRD | {"id": f"r{n}", "name": "同上"} for n in range(50)])
     tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/2")
@@ -170,6 +171,7 @@ def test_kiosk_asks_cell_by_cell_and_masks_the_list() -> None:
     assert THIRD["number"] not in tab.page.text
     tab.send({"_change": f"holders-{third['id']}-capital"})
     assert 'data-key="."' in tab.page.text
+    assert "10,000 yuan" in tab.page.text
     tab.send({f"holders-{third['id']}-capital": "0.5"})
     tab.send()
     assert (tab.page.url.path, draft.form["holders"]) == (f"/kiosk{DRAFT}/check", [third | {"capital": "0.5"}])
@@ -227,6 +229,24 @@ def test_correction_keeps_changed_rows_in_another_language() -> None:
     tab.add_third()
     tab.send({"_sent_to": CORRECT}, f"{CORRECT}?unsent=back&lang=zh-Hans")
     assert "股东 3" in tab.page.text
+
+
+def test_correction_that_is_no_longer_awaited_shows_the_typed_cells() -> None:
+    answers = correcting()
+    tab = Tab(signed_in(answers)[1], CORRECT)
+    tab.send({"_open_row": "holders-p1"})
+    answers["cases.get_case_file"]["actions"] = []
+    tab.send({"holders-p1-name": "赵敏"})
+    assert (tab.page.status_code, "赵敏" in tab.page.text) == (409, True)
+
+
+def test_limit_of_a_share_does_not_hold_up_the_first_row() -> None:
+    item = company_item(documents=[])
+    item["form"]["properties"]["holders"]["items"]["properties"]["share"]["x-maximum"] = "50"
+    tab = Tab(signed_in(MergedDraft(item, holders=None).answers)[1], f"{DRAFT}/questions/2")
+    tab.add_third()
+    tab.send()
+    assert (tab.page.url.path, tab.page.status_code) == (f"{DRAFT}/questions/2", 422)
 
 
 def test_offline_form_leaves_rows_for_later() -> None:
