@@ -6,13 +6,26 @@ The result is a description with ordinary documents, so that uploads, declaratio
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Any
+from typing import Any, Final
 
 from contracts.questions.form import Document, Form, WantedDocument
+
+QUESTION: Final = "situation"
+TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "Your situation"}
 
 
 def has_conditions(item: Mapping[str, Any]) -> bool:
     return any(not each.keys().isdisjoint(("only_if", "only_within", "for_each")) for each in item.get("documents", ()))
+
+
+def form_of(item: Mapping[str, Any]) -> Form:
+    """Return the form of an item. A guide that is not open has none, but its `situations` make one question."""
+    if "form" in item or "situations" not in item:
+        return Form.of(item)
+    labels = {each["code"]: each["name"] for each in item["situations"]}
+    return Form.of(
+        {**item, "form": {"properties": {QUESTION: {"enum": list(labels), "x-labels": labels, "x-title": TITLE}}}}
+    )
 
 
 def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[str] = ()) -> dict[str, Any]:

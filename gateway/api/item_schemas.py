@@ -260,6 +260,11 @@ class Wishes(BaseModel):
     granted: LanguageText | None = None
 
 
+class ItemSituation(BaseModel):
+    code: str
+    name: LanguageText
+
+
 class ItemGuide(BaseModel):
     """What the service guide (办事指南) says in its own words. It is only shown."""
 
@@ -311,6 +316,9 @@ class Item(BaseModel):
     day_unit: Literal["working", "calendar"] | None = None
     assurance: int | None = Field(default=None, description="the level of identity assurance that the applicant needs")
     fee: Fee | None = Field(default=None, description="without it, the amount is unknown: do not show it as free")
+    situations: list[ItemSituation] | None = Field(
+        default=None, description="the choices of the question `situation`, also while the item has no form"
+    )
     guide: ItemGuide | None = None
     legal_basis: LanguageText | None = None
     documents: list[ItemDocument] | None = None

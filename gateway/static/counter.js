@@ -1,5 +1,5 @@
 // For the form and the receipt at the counter: puts the cursor into the first question without an answer, adds a
-// checkbox that ticks all required documents, and a button that prints.
+// checkbox that ticks all required documents, and moves on to the next person after printing.
 "use strict";
 
 (() => {
@@ -16,12 +16,5 @@
     });
   }
 
-  const print = document.querySelector("[data-print]");
-  if (print) {
-    print.hidden = false;
-    print.addEventListener("click", () => {
-      window.print();
-      document.getElementById("id_number")?.focus();
-    });
-  }
+  document.querySelector("[data-print]")?.addEventListener("click", () => document.getElementById("id_number")?.focus());
 })();

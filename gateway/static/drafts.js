@@ -129,6 +129,8 @@
     for (const name of HIDDEN) body.append(name, filled.get(name) ?? "");
     body.append("_save", nextSave());
     if (first) body.append(first.name, first.value);
+    // the situation that was chosen on the service's page begins the draft
+    for (const [name, value] of filled) if (first && name.startsWith("_if.")) body.append(name, value);
     for (const name of sent) {
       body.append("changed", name);
       for (const value of filled.getAll(name)) body.append(name, value);

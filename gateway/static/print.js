@@ -1,5 +1,5 @@
 // Opens collapsed parts of the page for printing. The style sheet does this in newer browsers, and this script in all
-// others.
+// others. It also shows the button that prints.
 (() => {
   let folded = [];
   window.addEventListener("beforeprint", () => {
@@ -7,4 +7,8 @@
     folded.forEach((each) => { each.open = true; });
   });
   window.addEventListener("afterprint", () => { folded.forEach((each) => { each.open = false; }); });
+  document.querySelectorAll("[data-print]").forEach((button) => {
+    button.hidden = false;
+    button.addEventListener("click", () => window.print());
+  });
 })();

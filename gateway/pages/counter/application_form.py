@@ -30,7 +30,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from contracts.questions import Form, situations
+from contracts.questions import Form
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -149,12 +149,10 @@ async def _show_new_documents(
 ) -> Response | None:
     """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
     rules = item | {"documents": item.get("document_rules") or item.get("documents", [])}
-    if not situations.has_conditions(rules):
+    shown = text_in(posted, "_documents").split()
+    if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).wanted(form.content)):
         return None
     try:
-        shown = document_names({"documents": (await open_draft(page, draft)).item["documents"]}, page.translate)
-        if all(each.code in shown for each in Form.of(rules).wanted(form.content)):
-            return None
         await _save(page, draft, item, posted)
     except NotFound:
         # the button was pressed twice

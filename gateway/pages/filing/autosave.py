@@ -12,6 +12,7 @@ from starlette.responses import JSONResponse, RedirectResponse, Response
 from chassis.domain.case_responses import SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import save_uploads
+from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.rows import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
@@ -73,7 +74,8 @@ async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dic
 async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData) -> SavedDraft:
     if revision_in(posted) == 0 and BEFORE_DRAFT in posted:
         # begin with the typed answers, and add what is known. Typed answers take precedence
-        typed = {name: value for name, value in changes.items() if value is not None}
+        answers = await chosen_in(page, item, posted) | changes
+        typed = {name: value for name, value in answers.items() if value is not None}
         return await begin_prefilled(page.rpc, page.actor, draft, item, typed, **save_in(posted))
     return await save_draft(page, draft, item, changes, posted)
 

@@ -23,6 +23,7 @@ from gateway.pages.filing.autosave import BEFORE_DRAFT, save_whole
 from gateway.pages.filing.draft_context import ALL, draft_url
 from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
+from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_draft
 from gateway.web.dates import is_day
@@ -39,13 +40,18 @@ async def show_start(page: ThisPage, code: str) -> Response:
     start = await _start(page, code)
     if not start.drafts and not page.district.is_settled(start.item):
         return RedirectResponse(f"{page.channel.base}/items/{code}", 303)
-    if quick_filing.is_open(page, start):
+    situation = ChosenSituation.of(start.item, page.request.query_params)
+    if quick_filing.is_open(page, start) and not situation.answers:
         return quick_filing.show_beginning(page, start)
     if not page.channel.is_own_device:
         return _show(page, start)
     if start.drafts and START_NEW not in page.request.query_params:
         return page.render(
-            "filing/existing_applications.html", item=start.item, drafts=start.drafts, existing=start.existing
+            "filing/existing_applications.html",
+            item=start.item,
+            drafts=start.drafts,
+            existing=start.existing,
+            situation=situation,
         )
     if start.hindrances or start.item.get("fetched"):
         return _show(page, start)
@@ -62,12 +68,14 @@ async def _start(page: Page, code: str, posted: Mapping[str, Any] | None = None)
 
 
 def _show(page: Page, start: Start, *, status: int = 200, error: str = "") -> Response:
+    situation = ChosenSituation.of(start.item, page.request.query_params)
     return page.render(
         "filing/begin.html",
         status=status,
         item=start.item,
         start=start,
-        documents=[each for each in start.item.get("documents", ()) if each["source"] == "applicant"],
+        situation=situation,
+        documents=[each for each in situation.documents_of(start.item) if each["source"] == "applicant"],
         offers=offers(start.item, page.translate),
         drafts=start.drafts,
         existing=start.existing,
@@ -105,7 +113,9 @@ async def begin(page: ThisPage, code: str) -> Response:
     if start.has_faults or (start.hindrances and DESPITE not in posted):
         return _show(page, start, status=422)
     try:
-        draft = await _begin_draft(page, code, key, start.answers)
+        draft = await _begin_draft(
+            page, code, key, start.answers | ChosenSituation.of(start.item, page.request.query_params).answers
+        )
     except TooManyDrafts:
         return _show(page, start, status=409, error=page.translate("draft.too-many"))
     url = draft_url(page, draft)

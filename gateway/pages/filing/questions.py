@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile, SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
+from contracts.questions import situations
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
@@ -22,6 +23,7 @@ from gateway.pages.filing.draft_context import (
     origin_query,
     url_after_row_button,
 )
+from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.rows import changes_in, pressed_row, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import begin_prefilled
@@ -62,8 +64,9 @@ def show_first(
     `known` is the response of `cases.get_known_answers`. `existing` is what the person has of this service already.
     """
     # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
-    opened = _without_draft(page, item, str(uuid.uuid4()), known["answers"])
-    opened.draft["sources"] = known["sources"]
+    chosen = ChosenSituation.of(item, page.request.query_params).answers
+    opened = _without_draft(page, item, str(uuid.uuid4()), known["answers"] | chosen)
+    opened.draft["sources"] = {name: source for name, source in known["sources"].items() if name not in chosen}
     opened.found["existing"] = existing
     group = opened.steps[0].rpartition("/")[2]
     form = opened.page_of(group, opened.form)
@@ -75,7 +78,7 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
     base, group = revision_in(posted), str(posted[BEFORE_DRAFT])[:8]
     if not base:
         try:
-            begun = await _begin(page, item, draft)
+            begun = await _begin(page, item, draft, await chosen_in(page, item, posted))
         except TooManyDrafts:
             return _not_begun(page, await page.items.get(item), draft, group, posted)
         draft, base = begun["id"], begun["revision"]
@@ -94,15 +97,17 @@ def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[s
     created, and after it was filed or deleted elsewhere."""
     answered = {"id": draft, "revision": 0, "updated_at": None, "form": answers}
     # nothing is saved yet, so this has only what the pages of questions read
-    return DraftContext(page, cast(DraftFile, {"draft": answered, "item": item, "faults": []}))
+    return DraftContext(
+        page, cast(DraftFile, {"draft": answered, "item": situations.resolve(item, answers), "faults": []})
+    )
 
 
-async def _begin(page: Page, item: str, draft: str) -> SavedDraft:
+async def _begin(page: Page, item: str, draft: str, chosen: dict[str, Any]) -> SavedDraft:
     try:
-        return await begin_prefilled(page.rpc, page.actor, draft, item, {})
+        return await begin_prefilled(page.rpc, page.actor, draft, item, chosen)
     except NotFound:
         # the draft of this page was already filed, and the person has come back to the page for another application
-        return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, {})
+        return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, chosen)
 
 
 @router.post("/{draft:code}/questions/{group:key}")
@@ -191,6 +196,7 @@ def _page(
         back=_before(opened, group),
         own_url=url,
         sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
+        chosen=ChosenSituation.of(item, page.request.query_params).fields if is_first else [],
         first=group if is_first else None,
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),

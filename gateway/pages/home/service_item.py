@@ -6,6 +6,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.pages.home.guide_prose import paragraphs
 from gateway.pages.home.procedure_diagram import draw, limit_in_words
 from gateway.web.page import ThisPage
@@ -26,11 +27,13 @@ async def show_item(page: ThisPage, code: str) -> Response:
     )
     # the standard steps of a generated item describe filing here, and not the department's own counter
     procedure = None if item.get("generated") and not item["online"] else draw(item, page.translate)
-    url = f"{page.request.app.state.settings.base_url}/items/{item['code']}"
+    situation = ChosenSituation.of(item, page.request.query_params)
+    url = f"{page.request.app.state.settings.base_url}/items/{item['code']}{situation.query}"
     parts = [await page.items.get(part["item"]) for part in item.get("parts", ())]
     return page.render(
         "home/item.html",
         item=item,
+        situation=situation,
         parts=parts,
         procedure=procedure,
         promised=promised,

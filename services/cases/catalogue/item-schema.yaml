@@ -14,6 +14,16 @@ properties:
   service: {$ref: "#/$defs/item"}
   # it was generated from a service guide, and has no questions of its own. Lists and the search put such items last
   generated: {const: true}
+  # the choices of the question `situation`. They stand outside the form, because a guide that is not open has none
+  situations:
+    type: array
+    minItems: 2
+    maxItems: 500
+    items:
+      type: object
+      additionalProperties: false
+      required: [code, name]
+      properties: {code: {$ref: "#/$defs/code"}, name: {$ref: "#/$defs/languages"}}
   name: {$ref: "#/$defs/languages"}
   main_item: {$ref: "#/$defs/languages"}
   summary: {$ref: "#/$defs/languages"}

@@ -15,6 +15,7 @@ from chassis.util import clock
 from contracts.errors import StepUpRequired, TooManyDrafts
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.filing.draft_context import draft_url
+from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show, with_list
 from gateway.rpc_methods import cases, identity
@@ -53,7 +54,14 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
     hindrances = () if DESPITE in params else start["hindrances"]
     if drafts or hindrances:
         draft = drafts[0] if drafts else None
-        return page.render("kiosk/begin.html", item=item, draft=draft, start=start, existing=start.get("existing", ()))
+        return page.render(
+            "kiosk/begin.html",
+            item=item,
+            draft=draft,
+            start=start,
+            situation=ChosenSituation.of(item, params),
+            existing=start.get("existing", ()),
+        )
     return _first_question(page, item, start)
 
 
@@ -66,12 +74,13 @@ def _is_of_now(draft: DraftSummary) -> bool:
 
 def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> Response:
     found, existing = start["known"], start.get("existing", ())
-    form = FilledForm.filled(item, found["answers"], page.translate)
+    situation = ChosenSituation.of(item, page.request.query_params)
+    form = FilledForm.filled(item, found["answers"] | situation.answers, page.translate)
     form = form.with_sources({name: source_of(page, source) for name, source in found["sources"].items()})
     field = open_field(form)
     url = f"{page.channel.base}/apply"
     # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
-    hidden = [("idempotency_key", str(uuid.uuid4()))]
+    hidden = [("idempotency_key", str(uuid.uuid4())), *situation.fields]
     if field is None:
         known = [(each.label, form.overseen(each)) for each in fields_of(form) if each.has_answer]
         return page.render(
@@ -84,7 +93,7 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
 @router.post("/{code:code}")
 async def begin(page: ThisPage, code: str) -> Response:
     posted = await page.form()
-    answers = answers_in(posted, await page.items.get(code))
+    answers = await chosen_in(page, code, posted) | answers_in(posted, await page.items.get(code))
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     try:
         draft = await begin_draft(page, code, key, answers)
@@ -95,4 +104,5 @@ async def begin(page: ThisPage, code: str) -> Response:
 
 @from_item.get("/{code:code}/apply")
 async def go_to_first_question(page: ThisPage, code: str) -> Response:
-    return RedirectResponse(f"{page.channel.base}/apply/{code}", 303)
+    query = f"?{page.request.url.query}" if page.request.url.query else ""
+    return RedirectResponse(f"{page.channel.base}/apply/{code}{query}", 303)

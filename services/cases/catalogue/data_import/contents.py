@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Any, Final, TypeVar
 
 from chassis.util.spreadsheets.cells import folded, plain_code, word
+from contracts.questions.situations import QUESTION
 from services.cases.catalogue.data_import.cell_texts import fingerprint, is_none, split_materials
 from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
 from services.cases.catalogue.data_import.guides import Guide, numbers_in
@@ -38,6 +39,7 @@ class GuideContents:
         self._by_material = by_material
         self._head, self._words, self._report = guide.head, words, words.report
         self._rows = sorted(guide.rows, key=lambda row: (not row["order"], numbers_in(row["order"])))
+        self._situations = self._read_situations()
 
     def read(self) -> dict[str, Any]:
         head = self._head
@@ -55,6 +57,7 @@ class GuideContents:
             themes=self._first("themes", themes, _MAX_THEMES),
             legal_basis=self._cell("legal_basis"),
             guide=_filled(**guide),
+            situations=[{"code": code, "name": name} for code, name in dict(self._situations.values()).items()],
             documents=self._documents(),
             result=_filled(name=self._cell("result")),
             questions=self._questions(),
@@ -125,6 +128,25 @@ class GuideContents:
                     self._report.warn(row.line, "a question or an answer stands alone, and is not read")
         return dict(self._first("question", list(questions.items())))
 
+    def _read_situations(self) -> dict[str, tuple[str, str]]:
+        """Map each situation as it is written to its code and name. A code depends on the name alone, so that
+        renumbering changes no draft. A service with one situation has nothing to choose."""
+        written = dict.fromkeys(row["situation"] for row in self._rows if row["situation"])
+        names = {each: _SITUATION_NUMBER.sub("", folded(each)).rstrip("。；") or each for each in written}
+        if len(set(map(word, names.values()))) < len(set(map(word, written))):
+            # only their numbers tell some of them apart
+            names = {each: folded(each) for each in written}
+        if any(row["material"] and not row["situation"] for row in self._rows):
+            # a list with general materials may name only the special situations
+            names[""] = "以上都不是"
+        found = {each: (f"s-{fingerprint(name)}", self._text("situation", name)) for each, name in names.items()}
+        return found if len(dict(found.values())) > 1 and any(row["material"] for row in self._rows) else {}
+
+    def _situations_of(self, rows: list[Row]) -> dict[str, str]:
+        """Return the situations to which these rows apply. A row that names none applies to all."""
+        written = {row["situation"] for row in rows}
+        return dict(each for name, each in self._situations.items() if written & {name, ""})
+
     def _documents(self) -> dict[str, Any]:
         """Return the materials by codes that depend on their names alone, so that an inserted row moves no file of a
         draft to another document."""
@@ -138,37 +160,27 @@ class GuideContents:
                 code = f"m-{fingerprint(re.sub('[《》]', '', name))}"
                 names.setdefault(code, name)
                 rows[code].append(row)
-        situations = {row["situation"] for row in self._rows if row["situation"] or row["material"]}
-        documents = {code: self._document(name, rows[code], situations) for code, name in names.items()}
+        documents = {code: self._document(name, rows[code]) for code, name in names.items()}
         if len(documents) <= _MAX_ENTRIES:
             return documents
         self._report.warn(
             self._head.line, "more than {count} materials: the last ones share one upload", count=_MAX_ENTRIES
         )
-        rest = sorted(documents, key=lambda code: "optional" in documents[code])[_MAX_ENTRIES - 1 :]
-        is_optional = all("optional" in documents[code] for code in rest)
+        rest = sorted(documents, key=lambda code: bool(documents[code].keys() & {"optional", "if"}))[_MAX_ENTRIES - 1 :]
+        is_optional = all(documents[code].keys() & {"optional", "if"} for code in rest)
         hint = self._text("material", "；".join(names[code] for code in rest))
         others = _filled(name="其余材料", optional=is_optional, hint=hint)
         return {code: each for code, each in documents.items() if code not in rest} | {"further-materials": others}
 
-    def _document(self, name: str, rows: list[Row], situations: set[str]) -> dict[str, Any]:
+    def _document(self, name: str, rows: list[Row]) -> dict[str, Any]:
         needs = [self._necessity(row, name) for row in rows]
-        needed_in = dict.fromkeys(row["situation"] for row, need in zip(rows, needs, strict=True) if need != "optional")
-        is_required = "" in needed_in or (bool(needed_in) and needed_in.keys() == situations)
-        only_in = [] if is_required else [*needed_in, *(row["needed_if"] for row in rows)]
-        if not needed_in and {row["situation"] for row in rows} < situations:
-            only_in += [row["situation"] for row in rows]
-        named = "；".join(
-            dict.fromkeys(_SITUATION_NUMBER.sub("", folded(each)).rstrip("。；") for each in only_in if each)
-        )
+        needed = [row for row, need in zip(rows, needs, strict=True) if need != "optional"]
+        listed_in, needed_in = self._situations_of(rows), self._situations_of(needed)
+        # a document has one necessity, so one that is optional in any of its situations is optional in all
+        is_required = bool(needed) and needed_in.keys() == listed_in.keys()
+        conditions = [] if is_required else [*needed_in.values(), *(row["needed_if"] for row in rows)]
+        named = "；".join(dict.fromkeys(folded(each).rstrip("。；") for each in conditions if each))
         hints = [f"适用情形：{named}。"] if named else []
-        if named:
-            self._report.note_reading(
-                rows[0].line,
-                "situation",
-                "…",
-                self._report.text("an optional material whose hint names its situations"),
-            )
         for row in rows:
             # the codes of this column mean something else in each system, so only words are read
             if re.search("原件|复印件", word(row["original"])):
@@ -178,6 +190,7 @@ class GuideContents:
             hints.append(row["material_hint"])
         return _filled(
             name=self._text("material", name),
+            **{"if": {QUESTION: list(listed_in)} if len(listed_in) < len(dict(self._situations.values())) else None},
             optional=not is_required,
             may_follow=is_required and "required" not in needs,
             hint=self._text("material_hint", "\n".join(dict.fromkeys(filter(None, hints)))),

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain import shared_lists
+from contracts.questions import situations
 from contracts.questions.question import DECIMALS
 from services.cases.catalogue.source.questions import applicant_questions, defaults
 from services.cases.catalogue.source.shorthands import OPERATIONS, expand, kind_of
@@ -26,8 +27,12 @@ _EXCLUSIVE: Final = (("rows", "list", "choices", *OPERATIONS), ("rows", "list", 
 
 def errors_of_questions(source: Mapping[str, Any]) -> Iterator[Violation]:
     if "form" in source:
-        yield from (Violation((key,), localize("with-form")) for key in ("asks", "applicant", "rules") if key in source)
-    taken: set[str] = set()
+        yield from (
+            Violation((key,), localize("with-form"))
+            for key in ("asks", "applicant", "rules", "situations")
+            if key in source
+        )
+    taken = {situations.QUESTION} if "situations" in source else set()
     for title, questions in source.get("asks", {}).items():
         standard = () if title == defaults()["texts"]["applicant"]["zh-Hans"] else applicant_questions(source)
         yield from errors_among(questions, ("asks", title), {*taken, *standard})

@@ -11,7 +11,7 @@ from typing import Any, Final
 from chassis.domain import shared_lists
 from chassis.domain.shipped_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
-from contracts.questions import DEFAULT_ROWS, Form, decimals
+from contracts.questions import DEFAULT_ROWS, Form, decimals, situations
 from contracts.questions.question import DECIMALS
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
@@ -43,6 +43,9 @@ def defaults() -> dict[str, Any]:
 def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
     """Return `form`, `layout` and `example` of a description."""
     sections = _sections_of(source)
+    if "situations" in source:
+        choices = {each["code"]: each["name"] for each in source["situations"]}
+        sections.insert(0, (situations.TITLE, {situations.QUESTION: {"title": situations.TITLE, "choices": choices}}))
     questions = {name: each for _, asks in sections for name, each in asks.items()}
     if not _needs_typed_numbers(source, questions):
         questions = {name: _with_plain_number(each) for name, each in questions.items()}

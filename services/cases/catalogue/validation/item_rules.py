@@ -109,7 +109,7 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
         yield from _errors_of_counting(description)
         yield from _errors_of_persons(description)
         yield from _errors_of_proofs(description)
-    for part in ("documents", "steps"):
+    for part in ("documents", "steps", "situations"):
         codes = [each["code"] for each in description.get(part, ())]
         for code in sorted({code for code in codes if codes.count(code) > 1}):
             yield f"$.{part}", localize("twice", code=code)

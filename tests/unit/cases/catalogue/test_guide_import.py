@@ -10,6 +10,8 @@ import pytest
 
 from cli.common import i18n
 from contracts.city import empty_directory
+from contracts.questions import situations
+from services.cases.catalogue.data_import.cell_texts import fingerprint
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.item_lists import ListReader
 from services.cases.catalogue.data_import.report import BrokenList, Report
@@ -108,7 +110,6 @@ def test_materials_in_several_columns():
         ("授权委托书", {}, True),
         ("授权委托书", {"材料必要性": "必要"}, False),
         ("身份证（外国人提供护照）", {}, False),
-        ("残疾人证", {"情形": "导盲犬"}, True),
     ],
 )
 def test_what_only_some_applicants_have_is_optional(name, more, is_optional):
@@ -139,7 +140,21 @@ def test_no_material_is_lost_beyond_the_limit():
     assert documents[49:] == [{"name": "其余材料", "hint": "图纸49；图纸50；图纸51"}]
 
 
-BY_SITUATION = [{"name": "申请表"}, {"name": "免疫证明", "optional": True, "hint": "适用情形：新办。"}]
+BY_SITUATION = [{"name": "申请表"}, {"name": "免疫证明", "if": {"situation": [f"s-{fingerprint('新办')}"]}}]
+
+
+@pytest.mark.parametrize("online", [False, True])
+def test_a_special_situation_becomes_a_question_that_everybody_can_answer(online):
+    rows = {"材料名称": "申请表"}, {"材料名称": "残疾人证", "情形": "导盲犬"}
+    (item,) = compile_source(source_of(*rows) | {"promised_days": 5, "statutory_days": 20}, online=online)
+    assert (item_rules.errors_of(item), item["generated"]) == ([], True)
+    form = situations.form_of(item)
+    assert {
+        label["zh-Hans"]: [
+            each.described["name"]["zh-Hans"] for each in form.wanted({"situation": code}) if each.document.is_required
+        ]
+        for code, label in form.questions["situation"].schema["x-labels"].items()
+    } == {"导盲犬": ["申请表", "残疾人证"], "以上都不是": ["申请表"]}
 
 
 @pytest.mark.parametrize("save", [text_of, lambda table: as_workbook(table, "A2:A4", "B2:B4", "C2:C3")])

@@ -1,0 +1,75 @@
+"""The situation (情形) that people choose on a service's page, and that travels with them into their draft."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+from urllib.parse import urlencode
+
+from starlette.datastructures import ImmutableMultiDict
+
+from contracts.questions import Condition, Form, Question, situations
+from gateway.web.page import Page
+
+PREFIX: Final = "_if."
+"""Begins the name of a chosen answer in a query or a posted form."""
+
+
+async def chosen_in(page: Page, item: str, sent: ImmutableMultiDict[str, Any]) -> dict[str, Any]:
+    """Return the answers with which a draft begins. Without a choice, the item is not read."""
+    is_chosen = any(name.startswith(PREFIX) for name in sent)
+    return ChosenSituation.of(await page.items.get(item), sent).answers if is_chosen else {}
+
+
+@dataclass(frozen=True, slots=True)
+class ChosenSituation:
+    form: Form
+    questions: list[Question]
+    answers: dict[str, Any]
+
+    @classmethod
+    def of(cls, item: Mapping[str, Any], sent: ImmutableMultiDict[str, Any]) -> ChosenSituation:
+        """Read the choice. Values that the item does not offer are ignored, because the link may be old."""
+        form = situations.form_of(item) if situations.has_conditions(item) else Form({})
+        named = {name for each in form.documents for name in each.asked_if.one_of}
+        questions = [
+            each for name, each in form.questions.items() if name in named and each.choices and not each.asked_if
+        ]
+        answers = {
+            each.name: values if each.kind == "choices" else values[0]
+            for each in questions
+            if (values := [value for value in each.choices if str(value) in sent.getlist(PREFIX + each.name)])
+        }
+        return cls(form, questions, answers)
+
+    def values_of(self, name: str) -> list[Any]:
+        answer = self.answers.get(name, [])
+        return answer if isinstance(answer, list) else [answer]
+
+    @property
+    def fields(self) -> list[tuple[str, str]]:
+        return [(PREFIX + name, str(value)) for name in self.answers for value in self.values_of(name)]
+
+    @property
+    def query(self) -> str:
+        return f"?{urlencode(self.fields)}" if self.answers else ""
+
+    def documents_of(self, item: Mapping[str, Any]) -> list[dict[str, Any]]:
+        """Return the documents that the choice leaves. Before any choice, these are the common ones.
+
+        `depends_on` has the titles of open questions that decide about a document, and `row` what its rows are called.
+        """
+        if not self.form.documents:
+            return list(item.get("documents", ()))
+        decided = self.answers.keys() or {each.name for each in self.questions}
+        listed = []
+        for each in self.form.documents:
+            tests = {name: values for name, values in each.asked_if.one_of.items() if name in decided}
+            if Condition(tests).is_met(self.answers):
+                group = self.form.questions.get(each.for_each or "")
+                known = {**self.form.questions, **(group.columns if group else {})}
+                titles = [known[name].title for name in each.asked_if.names if name in known and name not in decided]
+                row = group and group.schema.get("x-row-title", group.title)
+                listed.append({**each.described, "required": each.is_required, "depends_on": titles, "row": row})
+        return listed
