@@ -50,6 +50,10 @@ def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[s
     }
 
 
+def unresolved(item: dict[str, Any]) -> dict[str, Any]:
+    return item | {"documents": item["document_rules"]} if "document_rules" in item else item
+
+
 def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
 

@@ -30,7 +30,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from contracts.questions import Form
+from contracts.questions import Form, situations
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -148,7 +148,7 @@ async def _show_new_documents(
     page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
 ) -> Response | None:
     """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
-    rules = item | {"documents": item.get("document_rules") or item.get("documents", [])}
+    rules = situations.unresolved(item)
     shown = text_in(posted, "_documents").split()
     if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).wanted(form.content)):
         return None

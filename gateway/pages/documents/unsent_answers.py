@@ -13,9 +13,16 @@ def with_answers(file: CaseFile, answers: Mapping[str, Any]) -> tuple[CaseFile, 
     """Return the case file with the documents of these answers, and the codes of those that are newly asked for."""
     if not file.get("uploads_by_rule"):
         return file, set()
-    item = file["item"] | {"documents": file["item"]["document_rules"]}
+    item = situations.unresolved(file["item"])
     before, shown = _codes(situations.resolve(item, file["case"]["form"])), _codes(file["item"])
     added = _codes(situations.resolve(item, answers)) - before
+    if not added:
+        # scripts reload the page after an upload without its answers, and must find the file there
+        unsent = {
+            one["document"] for each in file["documents"]["asked"] for one in each["files"] if not one["is_submitted"]
+        }
+        if unsent - before:
+            return file, unsent - before
     changed, documents = file.copy(), file["documents"].copy()
     documents["asked"] = [*documents["asked"], *views_of(file["uploads_by_rule"], added - shown)]
     changed["item"], changed["documents"] = situations.resolve(item, answers, shown - before), documents

@@ -196,7 +196,7 @@ def _page(
         back=_before(opened, group),
         own_url=url,
         sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
-        chosen=ChosenSituation.of(item, page.request.query_params).fields if is_first else [],
+        chosen=ChosenSituation.of(situations.unresolved(item), page.request.query_params).fields if is_first else [],
         first=group if is_first else None,
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),

@@ -66,7 +66,7 @@ def answer_errors(session: Session, number: str, item: ServiceItem, form: object
     if not requests:
         return []
     outstanding = list_outstanding(session, number, requests, with_unsent=True)
-    if isinstance(form, dict) and situations.has_conditions(item.description):
+    if isinstance(form, dict) and situations.has_conditions(item.description) and _has_row_ids(item, form):
         before = store.load_resolved(session, number, item.description)
         after = situations.resolve(item.description, validation.as_filed(form, item.validator))
         present = attachments.list_handed_in_since(session, number, requests[-1].at, with_unsent=True)
@@ -82,6 +82,13 @@ def answer_errors(session: Session, number: str, item: ServiceItem, form: object
     if is_imported:
         named = (*named, *(Missing(field=name) for name in item.list_unanswered(answers)))
     return errors + empty_fields(named, item.validator, answers)
+
+
+def _has_row_ids(item: ServiceItem, form: Mapping[str, Any]) -> bool:
+    """A row without an id is an error of the form, and its documents have no codes."""
+    return all(
+        form[group.name][row.index].get("id") for group in item.form.groups for row in item.form.rows(group.name, form)
+    )
 
 
 def _document_errors(session: Session, number: str, lacking: Sequence[str]) -> list[Fault]:

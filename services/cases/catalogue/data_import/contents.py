@@ -21,6 +21,7 @@ from services.cases.catalogue.data_import.words import SEPARATORS, Words, meanin
 _MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
 _AMOUNT: Final = re.compile(r"(?:¥|人民币)?([0-9]{1,9}(?:\.[0-9]{1,2})?)元?")
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
+_NO_SITUATION: Final = "以上都不是"
 _CONDITIONAL: Final = re.compile(
     r"\((?:如有|若有|如适用|可选|选填|选交|非必[要需须]|(?:仅限|如涉及)[^(),;]*|[^(),;]*(?:[的时者],?还?[需须应]?提[供交]|适用))\)$"
     r"|^[^(),;]*(?:[的时]|的(?:单位|企业|人员))(?:,还?[需须应]?|还?[需须应])[当要]?(?:同时)?(?:提[供交]|出[具示]|递交)[^;]*$"
@@ -138,7 +139,8 @@ class GuideContents:
             names = {each: folded(each) for each in written}
         if any(row["material"] and not row["situation"] for row in self._rows):
             # a list with general materials may name only the special situations
-            names[""] = "以上都不是"
+            names[""] = _NO_SITUATION
+        names |= dict.fromkeys(names.keys() & {"无情形"}, _NO_SITUATION)
         found = {each: (f"s-{fingerprint(name)}", self._text("situation", name)) for each, name in names.items()}
         return found if len(dict(found.values())) > 1 and any(row["material"] for row in self._rows) else {}
 
