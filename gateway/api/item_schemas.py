@@ -39,7 +39,7 @@ class ItemDocument(BaseModel):
     )
     electronic: bool = Field(description="whether an electronic certificate is accepted")
     proofs: list[str]
-    only_if: dict[str, list[Any]] | None = Field(
+    only_if: dict[str, list[str | int | bool]] | None = Field(
         default=None, description="it is asked for only if each of these fields has one of its values"
     )
     only_within: dict[str, dict[str, str]] | None = Field(
