@@ -130,8 +130,6 @@ def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, 
 def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
     """Return an answer as people read it. `field` has its `value`, `format` and `labels`."""
     value = field["value"]
-    if isinstance(value, list):
-        return translate("list.comma").join(answer_in_words(field | {"value": each}, translate) for each in value)
     if isinstance(value, bool):
         return translate("form.yes" if value else "form.no")
     if str(value) in field["labels"]:

@@ -17,7 +17,7 @@ class StatedField(BaseModel):
 
     name: str
     title: LanguageText
-    value: str | int | bool | list[str]
+    value: str | int | bool = Field(description="several choices are joined by commas")
     unit: LanguageText | None = Field(None, description="the unit of an amount or a decimal")
     format: str | None = Field(description="the `format` of its JSON Schema, or else its `x-kind`")
     labels: dict[str, LanguageText] = Field(description="the names of its choices")

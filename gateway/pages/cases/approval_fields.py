@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain import shared_lists
 from chassis.domain.case_responses import CaseFile
 from contracts import typed
 from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
@@ -21,7 +22,7 @@ from gateway.web.page import Page, text_in
 
 SENT: Final = "_granted"
 """The name of a hidden field. A page that has it asks for everything that the result needs. Its value is `1`, and then
-the names of the fields whose answer is yes or no."""
+the names of the fields whose answer is yes or no, `name[]` for several choices, and `name:code` for a shared list."""
 APPROVALS: Final = ("approve", "accept_and_approve")
 CONFIRM: Final = "granted"
 """The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
@@ -65,8 +66,12 @@ def _prefixed(field: Field) -> Field:
 
 def marker_value(item: Mapping[str, Any]) -> str:
     """Return the value of the hidden field `SENT`."""
-    fields: Mapping[str, Any] = item.get("result", {}).get("granted", {}).get("properties", {})
-    return " ".join(("1", *(name for name, field in fields.items() if field["type"] == "boolean")))
+    marks = ["1"]
+    for name, each in questions_of(item.get("result", {}).get("granted", {})).items():
+        by_kind = {"yes-no": name, "choices": f"{name}[]", "list": f"{name}:{each.schema.get('x-list')}"}
+        if each.kind in by_kind:
+            marks.append(by_kind[each.kind])
+    return " ".join(marks)
 
 
 def granted_in(posted: FormData) -> dict[str, Any] | None:
@@ -74,9 +79,18 @@ def granted_in(posted: FormData) -> dict[str, Any] | None:
     it."""
     if SENT not in posted:
         return None
-    decided = text_in(posted, SENT).split()
+    marks = text_in(posted, SENT).split()
+    lists = {name: code for name, _, code in (each.partition(":") for each in marks) if code}
+
+    def value(name: str, text: str) -> Any:
+        if f"{name}[]" in marks:
+            return [*map(str, posted.getlist(_PREFIX + name))]
+        if name in lists:
+            return shared_lists.get(lists[name]).find(text) or text
+        return _YES_OR_NO.get(text, text) if name in marks else text
+
     typed = {name.removeprefix(_PREFIX): text_in(posted, name) for name in names_in(posted)}
-    return {name: _YES_OR_NO.get(text, text) if name in decided else text for name, text in typed.items() if text}
+    return {name: value(name, text) for name, text in typed.items() if text}
 
 
 def names_in(posted: FormData) -> list[str]:

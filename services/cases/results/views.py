@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
@@ -88,10 +88,22 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
             "format": known[name].get("format", known[name].get("x-kind")),
             "labels": identity_document_labels.labels_of(name, known, content.fields),
         }
-        | ({"unit": unit} if (unit := decimals.units_of(known[name])) else {})
+        | spelling_of(known[name], value)
         for name, value in content.fields.items()
         if name in known and (known[name].get(PUBLIC) or not is_public)
     ]
+
+
+def spelling_of(field: Mapping[str, Any], value: Any) -> dict[str, Any]:
+    """Return the unit of a number. Several choices become one value with one label, since clients expect no array."""
+    if not isinstance(value, list):
+        return {"unit": unit} if (unit := decimals.units_of(field)) else {}
+    labels, chosen = field.get("x-labels", {}), [*map(str, value)]
+    label = {
+        language: (", " if language == "en" else "、").join(labels.get(each, {}).get(language, each) for each in chosen)
+        for language in field["x-title"]
+    }
+    return {"value": ",".join(chosen), "labels": {**labels, ",".join(chosen): label}}
 
 
 def _reason(result: Result, content: Content) -> str | None:
