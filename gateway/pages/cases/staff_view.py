@@ -13,6 +13,7 @@ from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile
 from contracts.files import MEDIA_TYPES, PDF, PICTURES
+from contracts.questions import Form
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
@@ -106,7 +107,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "differing": action_forms.differing_of(file, page.translate),
         "doubts": _warnings(common["form"]),
         "repeats": file.get("repeats", ()),
-        "answers_in_words": partial(answers_in_words, file["item"], page),
+        "answers_in_words": partial(answers_in_words, file["item"], common["form"].content, page),
         "begins_with": begins_with,
         "refuses_by": next((each for each in refusal_confirmation.REFUSING if each in (*actions, *decisions)), ""),
         "leads_on": is_officer,
@@ -177,12 +178,10 @@ def _unanswered(file: CaseFile, correction: Correction | None, page: Page) -> li
     ]
 
 
-def answers_in_words(item: dict[str, Any], page: Page, names: Sequence[str]) -> str:
-    """Return the questions with these names as one text."""
-    fields = item["form"]["properties"]
-    return page.translate("list.comma").join(
-        page.translate.pick(fields.get(name, {}).get("x-title")) or name for name in names
-    )
+def answers_in_words(item: dict[str, Any], answers: dict[str, Any], page: Page, keys: Sequence[str]) -> str:
+    """Return the questions or cells with these keys as one text."""
+    titles = {each.key: each.title for each in Form.of(item).walk(answers)}
+    return page.translate("list.comma").join(page.translate.pick(titles.get(key)) or key for key in keys)
 
 
 def _first_button(file: CaseFile, hidden: Collection[str]) -> str:

@@ -366,7 +366,7 @@ def _page(
         error_text=message,
         is_other_person=is_other_person,
         repeats=repeats or opened.found.get("repeats", ()),
-        answers_in_words=partial(answers_in_words, item, page),
+        answers_in_words=partial(answers_in_words, item, form.content, page),
         first=next((each.name for each in visible if status == OK and each.is_required and not each.has_answer), ""),
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),

@@ -299,7 +299,7 @@ async def _page(
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
         repeats=opened.found.get("repeats", ()),
-        answers_in_words=partial(answers_in_words, item, page),
+        answers_in_words=partial(answers_in_words, item, form.content, page),
         until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, translate)),
         seen=ticks.seen if is_at_counter else None,
         costs=costs_in(opened.found, translate),
