@@ -70,6 +70,11 @@ class Fee(TypedDict):
     """what the amount is for"""
 
 
+class ItemSituation(TypedDict):
+    code: str
+    name: LanguageText
+
+
 class ItemGuide(TypedDict):
     """What the service guide (办事指南) says in its own words. It is only shown."""
 
@@ -106,6 +111,14 @@ class ItemDocument(TypedDict):
     electronic: bool
     """whether an electronic certificate is accepted"""
     proofs: list[str]
+    only_if: NotRequired[dict[str, list[str | int | bool]] | None]
+    """it is asked for only if each of these fields has one of its values"""
+    only_within: NotRequired[dict[str, dict[str, str]] | None]
+    """and only if these numbers or days are within `from` and `to`, both inclusive"""
+    for_each: NotRequired[str | None]
+    """a repeating group. Each row has this document, under the code `CODE--ROW_ID`"""
+    required_then: NotRequired[bool | None]
+    """whether it is required when answers ask for it. `required` is false in that case"""
     may_follow: NotRequired[bool | None]
     may_be_declared: NotRequired[bool | None]
     hint: NotRequired[LanguageText | None]
@@ -160,12 +173,11 @@ class ItemStep(TypedDict):
     """what is uploaded in it: `name`, `hint`, `optional`"""
 
 
-class Granted(TypedDict):
-    """What the office fills in when it approves. Send it as `granted` with the approval."""
-
-    properties: dict[str, Any]
-    """each field with its JSON Schema. The platform fills in those with `x-number`"""
-    required: NotRequired[list[str] | None]
+Granted = TypedDict(
+    "Granted",
+    {"properties": dict[str, Any], "x-order": NotRequired[list[str] | None], "required": NotRequired[list[str] | None]},
+)
+"""What the office fills in when it approves. Send it as `granted` with the approval."""
 
 
 class ItemResult(TypedDict):
@@ -240,7 +252,7 @@ ItemPerson = TypedDict(
 
 class CountedAnswers(TypedDict):
     answers: list[str]
-    """fields of the form whose answers together count only once"""
+    """fields of the form whose answers together count only once. `group.column` counts in each row"""
     shared_as: NotRequired[str | None]
     """items with the same word here share these answers"""
 
@@ -329,6 +341,8 @@ class Item(TypedDict):
     """the level of identity assurance that the applicant needs"""
     fee: NotRequired[Fee | None]
     """without it, the amount is unknown: do not show it as free"""
+    situations: NotRequired[list[ItemSituation] | None]
+    """the choices of the question `situation`, also while the item has no form"""
     guide: NotRequired[ItemGuide | None]
     legal_basis: NotRequired[LanguageText | None]
     documents: NotRequired[list[ItemDocument] | None]
@@ -445,7 +459,7 @@ class Repeat(TypedDict):
 
     number: str
     answers: list[str]
-    """the fields of this case's form that have the same answers there"""
+    """the fields or cells of this case's form that have the same answers there"""
     department: str
     """the department that handles the other case. It can tell you more"""
     region: str
@@ -509,7 +523,7 @@ class StillMissing(TypedDict):
     document: str | None
     """the code of a document of the item: upload a file for it"""
     field: str | None
-    """a field of the item's form: send the whole form again"""
+    """a field or cell of the form: send the whole form again"""
     name: LanguageText | None
     """the name of the document or field"""
     text: str | None
@@ -641,7 +655,7 @@ class MissingThing(TypedDict):
     document: NotRequired[str | None]
     """the code of a document of the item"""
     field: NotRequired[str | None]
-    """a field of the item's form"""
+    """a field of the item's form, a repeating group, or one cell: `holders-k3-capital`"""
     text: NotRequired[str | None]
     reason: NotRequired[Literal["unreadable", "incomplete", "expired", "other"] | None]
     """with `document`: what is wrong with the one that is there. `incomplete`: a page or the signature is
@@ -812,8 +826,11 @@ class StatedField(TypedDict):
     name: str
     title: LanguageText
     value: str | int | bool
+    """several choices are joined by commas"""
+    unit: NotRequired[LanguageText | None]
+    """the unit of an amount or a decimal"""
     format: str | None
-    """the `format` of its JSON Schema"""
+    """the `format` of its JSON Schema, or else its `x-kind`"""
     labels: dict[str, LanguageText]
     """the names of its choices"""
 

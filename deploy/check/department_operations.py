@@ -132,7 +132,7 @@ class Types:
         required = schema.get("required", ())
         types = {member: self.of(each) for member, each in schema["properties"].items()}
         members = {member: each if member in required else f"NotRequired[{each}]" for member, each in types.items()}
-        if any(map(iskeyword, members)):
+        if any(iskeyword(each) or not each.isidentifier() for each in members):
             pairs = ", ".join(f"{member!r}: {each}" for member, each in members.items())
             return f"{name} = TypedDict({name!r}, {{{pairs}}})\n{_docstring(schema)}"
         lines = "".join(
