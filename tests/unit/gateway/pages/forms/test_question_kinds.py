@@ -86,3 +86,13 @@ def test_a_result_prints_units_times_and_several_choices() -> None:
     assert answer_in_words(plain | spelling_of(fields["scope"], ["food", "retail"]), ZH) == "餐饮、零售"
     assert answer_in_words(plain | {"value": "40"} | spelling_of(fields["total"], "40"), ZH) == "40 万元"
     assert answer_in_words(plain | {"value": "2027-01-05T08:30", "format": "day-time"}, ZH) == "2027年1月5日 08:30"
+
+
+def test_a_long_list_proposes_its_entries_and_a_short_one_is_a_drop_down() -> None:
+    fields = {"at": field("地区", "Region", list="regions"), "people": field("民族", "People", list="ethnic-groups")}
+    item = ITEM | {"result": ITEM["result"] | {"granted": {"properties": fields}}}
+    case = CASE | {"status": "accepted", "form": company_answers()}
+    page = staff(file={"item": item, "case": case, "actions": ["approve"]})[1].get(f"{PAGE}?lang=zh-Hans").text
+    assert 'list="granted.at-entries"' in page
+    assert '<option value="四川省广安市广安区">' in page
+    assert '<option value="汉族">汉族</option>' in page
