@@ -1,11 +1,16 @@
-"""The situation that is chosen on a service's page."""
+"""The situation that is chosen on a service's page, at the counter, or in a correction."""
+
+from typing import Any
 
 import pytest
 
-from tests.support.cases.company_item import company_item
-from tests.support.gateway import kiosk
+from contracts.errors import InvalidInput
+from contracts.questions import situations
+from services.cases.documents.views import documents_view, uploads_by_rule
+from tests.support.cases.company_item import company_answers, company_item
+from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN, FakeDraft, Filled
-from tests.support.gateway.fakes import FakeRpc, make_gateway_client
+from tests.support.gateway.fakes import CASE, FILE, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 ITEM = company_item()
@@ -28,3 +33,42 @@ def test_choice_begins_the_draft(base: str, form: str) -> None:
     page = client.get(f"{base}/items/company/apply?_if.situation=change", follow_redirects=True)
     client.post(page.url.path, data=Filled(page.text, form).fields | {"company": "好味"})
     assert rpc.of("cases.begin_draft")[0][3]["situation"] == "change"
+
+
+class ResolvedDraft(FakeDraft):
+    def read(self, *_: Any) -> dict[str, Any]:
+        item = situations.resolve(ITEM, self.form)
+        return super().read() | {"item": item, "documents": documents_view(item, [])}
+
+
+def test_clerk_sees_the_documents_of_a_changed_situation_before_filing() -> None:
+    rpc, client = counter.serving(**ResolvedDraft(ITEM, company_answers()).answers)
+    page = client.get(counter.FORM).text
+    assert ("holder-id--k3" in page, "old-licence" in page) == (True, False)
+    page = client.post(counter.FORM, data=Filled(page).fields | {"wish": "submit", "situation": "change"}).text
+    assert ('value="old-licence"' in page, rpc.of("cases.submit_draft")) == (True, [])
+    assert (
+        client.post(counter.FORM, data=Filled(page).fields | {"wish": "submit"})
+        .headers["location"]
+        .endswith("/receipt")
+    )
+
+
+@pytest.mark.parametrize("base", ["", "/kiosk"])
+def test_correction_offers_the_documents_of_its_unsent_answers(base: str) -> None:
+    form = company_answers()
+    form["holders"][1] = {"id": "p1", "name": "好味公司", "type": "firm", "capital": "10"}
+    item, case = situations.resolve(ITEM, form), CASE | kiosk.OWN | {"form": form, "status": "correction_requested"}
+    file = FILE | {"item": item, "case": case, "actions": ["correct"], "documents": documents_view(item, [])}
+    answers = {
+        "cases.get_case_file": file | {"uploads_by_rule": uploads_by_rule(ITEM["documents"], [])},
+        "cases.act_on_case": InvalidInput(
+            [{"pointer": "/documents/old-licence", "rule": "document", "value": "old-licence"}]
+        ),
+    }
+    _, client = kiosk.signed_in(**answers) if base else signed_in(answers)
+    url, added = f"{base}/cases/{kiosk.NUMBER}/correct", ["Old licence", "Shareholder 2: ID card"]
+    before = client.get(url, headers=EN).text
+    typed = Filled(before, "correction").fields | {"situation": "change", "_row_changes": "holders-p1-type=person"}
+    after = client.post(url, data=typed, headers=EN).text
+    assert [(name in before, name in after) for name in added] == [(False, True)] * 2
