@@ -42,7 +42,6 @@ from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import verification as declaration_checks
 from services.cases.declarations.service import DeclarationEntrypoints
 from services.cases.documents import joint as joint_documents
-from services.cases.documents.service import DocumentEntrypoints
 from services.cases.drafts import quick_filing, start_page
 from services.cases.drafts.service import DraftEntrypoints
 from services.cases.duplicate_claims.service import DuplicateClaimEntrypoints
@@ -89,7 +88,6 @@ class CasesService(
     AttachmentEntrypoints,
     CityEntrypoints,
     DeclarationEntrypoints,
-    DocumentEntrypoints,
     DraftEntrypoints,
     EvidenceEntrypoints,
     JointEntrypoints,

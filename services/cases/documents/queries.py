@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
+from typing import Any
+
 from chassis.domain.case_responses import DocumentsView
 from contracts import access as access_terms
 from contracts.errors import NotFound
@@ -14,17 +17,21 @@ from services.cases.case_number import is_case_number
 from services.cases.declarations import store as declarations
 from services.cases.documents import from_registries, joint
 from services.cases.documents.views import documents_view, resolve_for_case
-from services.cases.drafts.queries import load_draft
 from services.cases.joint_parts import store as joint_parts
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 from services.cases.workflow.case import Case
 
 
-def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
+def list_documents(
+    tx: Transaction,
+    target: dict[str, str],
+    purpose: str | None = None,
+    answers_of: Callable[[str], Mapping[str, Any]] = lambda _: {},
+) -> DocumentsView:
     """Return the documents of the actor's own draft, or of a case that they may see.
 
-    Reading a case's documents is logged as reading the case.
+    Reading a case's documents is logged as reading the case. `answers_of` reads a draft, which is in a higher layer.
     """
     if "number" in target:
         case = _require_case(tx, target["number"])
@@ -55,7 +62,7 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
     item = joint_documents.described(tx.catalogue, described)
     if situations.has_conditions(item):
-        item = situations.resolve(item, load_draft(tx, upload_target.draft or "").form)
+        item = situations.resolve(item, answers_of(upload_target.draft or ""))
     return documents_view(item, files)
 
 

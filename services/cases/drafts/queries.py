@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.case_responses import DraftFile, DraftList, DraftRow
+from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
 from contracts import access
 from contracts.errors import NotFound
 from contracts.questions import situations
@@ -16,6 +16,7 @@ from services.cases.catalogue.fees import costs_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions.views import unmet_conditions_in
 from services.cases.declarations.domain import described
+from services.cases.documents import queries as document_queries
 from services.cases.documents.views import documents_view
 from services.cases.drafts import evidence, store
 from services.cases.drafts.already_filed import not_found
@@ -88,6 +89,11 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
         "may_accept": roles.is_clerk_at_counter(tx.actor) and _can_accept_at_counter(tx, item),
     }
+
+
+def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
+    """Return the documents that the answers of a draft, a case or a joint case ask for."""
+    return document_queries.list_documents(tx, target, purpose, lambda draft: load_draft(tx, draft).form)
 
 
 def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:

@@ -18,6 +18,7 @@ from services.cases.drafts import queries as draft_queries
 class DraftEntrypoints(CasesBase):
     list_drafts = rpc_of_filer(draft_queries.list_drafts)
     get_draft = rpc_of_filer(draft_queries.get_draft)
+    list_documents = rpc_of_filer(draft_queries.list_documents)
     save_draft = rpc_of_filer(prefill_invalidation.save_draft)
 
     @rpc

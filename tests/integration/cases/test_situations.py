@@ -14,8 +14,8 @@ from services.cases.attachments.commands import receive_part
 from services.cases.attachments.store import list_handed_in
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.documents.outstanding_requests import list_lacking
-from services.cases.documents.queries import list_documents
 from services.cases.drafts.commands import save_draft
+from services.cases.drafts.queries import list_documents
 from tests.support.cases.company_item import company_answers, company_item
 from tests.support.cases.transactions import SHIPPED, opened
 
@@ -64,6 +64,7 @@ def request(do, number, **missing):
 def test_only_what_applies_is_demanded_and_filed(do):
     draft = do(save_draft, str(uuid.uuid4()), "company", company_answers(situation="change"), 0)["id"]
     assert refused(do, commands.submit_draft, draft) == [f"/documents/{code}" for code in ("old-licence", *IDS)]
+    assert do(list_documents, {"draft": draft})["missing"] == ["old-licence", *IDS]
     upload(do, {"draft": draft}, "old-licence", *IDS)
     do(save_draft, draft, None, {"situation": "new", "holders-p1": None}, 1)
     number = do(commands.submit_draft, draft)["number"]
