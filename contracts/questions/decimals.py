@@ -78,11 +78,13 @@ def canonical(number: Decimal, field: Mapping[str, Any]) -> str:
 
 
 def compute(operation: str, operands: Sequence[Decimal | None]) -> Decimal | None:
-    """Return a sum, a product or a share in per cent. A sum needs one of its operands, the others need all."""
+    """Return the result of an operation; a share is in per cent. A sum needs one operand, the others need all."""
     known = [each for each in operands if each is not None]
     if not known or (operation != "sum" and len(known) < len(operands)):
         return None
     with localcontext(EXACT):
-        if operation == "share":
-            return known[0] * 100 / known[1] if known[1] else None
+        if operation in ("quotient", "share"):
+            return known[0] * (100 if operation == "share" else 1) / known[1] if known[1] else None
+        if operation == "difference":
+            return known[0] - known[1]
         return Decimal(sum(known) if operation == "sum" else math.prod(known))

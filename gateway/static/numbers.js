@@ -32,7 +32,8 @@
     if (!numbers.every(Boolean)) return null;
     if (operation === "product") return numbers.reduce(multiply);
     const [part, [above, below]] = numbers;
-    return above ? multiply(part, [100n * below, above]) : null;
+    if (operation === "difference") return add(part, [-above, below]);
+    return above ? multiply(part, [operation === "share" ? 100n * below : below, above]) : null;
   };
 
   // a hidden question has no answer

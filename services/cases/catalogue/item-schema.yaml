@@ -563,6 +563,8 @@ $defs:
         properties:
           sum: {type: array, minItems: 1, maxItems: 30, items: {type: string}}
           product: {type: array, minItems: 2, maxItems: 10, items: {type: string}}
+          difference: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
+          quotient: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
           share: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
       # of the beginning of a period: the field with its end
       x-until: {type: string}

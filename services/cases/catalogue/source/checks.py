@@ -31,7 +31,14 @@ from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.steps import FIRST_OWN, is_plain
 from services.cases.catalogue.validation import item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error, localize
-from services.cases.catalogue.validation.schema_errors import Violation, explain, find_ineffective, json_path, nearest
+from services.cases.catalogue.validation.schema_errors import (
+    Keys,
+    Violation,
+    explain,
+    find_ineffective,
+    json_path,
+    nearest,
+)
 
 _STAND_INS: Final = {"code": "unknown", "name": "?", "department": "unknown", "region": "100000"}
 _STAND_IN_LIMITS: Final = {"promised_days": 0, "statutory_days": 3660}
@@ -120,7 +127,7 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     file.items[code] = source
     found = [*map(_with_document_advice, violations), *misplaced]
     report.errors += _as_errors(code, (_with_compiled_index(each, source) for each in found))
-    report.warnings += _as_errors(code, _unsplit_lists(source))
+    report.warnings += _as_errors(code, [*_unsplit_lists(source), *_too_slow_steps(source)])
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
         report.errors += [item_error(code, f"$.{key}", "missing-limit", name=key) for key in missing]
@@ -158,7 +165,7 @@ def _with_document_advice(violation: Violation) -> Violation:
     return violation
 
 
-def _unsplit_lists(part: dict[str, Any], keys: tuple[str, ...] = ()) -> Iterator[Violation]:
+def _unsplit_lists(part: dict[str, Any], keys: Keys = ()) -> Iterator[Violation]:
     """Find lists such as [甲，乙]. A Chinese keyboard types a comma at which YAML does not split."""
     for key, value in part.items():
         match value:
@@ -166,6 +173,17 @@ def _unsplit_lists(part: dict[str, Any], keys: tuple[str, ...] = ()) -> Iterator
                 yield from _unsplit_lists(value, (*keys, key))
             case [str(text)] if re.search("[，、]", text):
                 yield Violation((*keys, key), localize("wide-comma", text=text))
+            case list() if key == "steps":
+                for index, step in enumerate(value, FIRST_OWN if is_plain(value) else 0):
+                    yield from _unsplit_lists(step, (*keys, key, index)) if isinstance(step, dict) else ()
+
+
+def _too_slow_steps(source: Source) -> Iterator[Violation]:
+    """Only a plain list is checked, because there every case passes every step."""
+    steps = [each for each in source.get("steps", ()) if isinstance(each, dict)]
+    days = sum(each.get("min_days", 0) for each in steps)
+    if days and is_plain(steps) and days >= source.get("promised_days", days + 1):
+        yield Violation(("promised_days",), localize("always-late", days=str(days)))
 
 
 def _errors_of_description(description: Description) -> list[ItemError]:
@@ -261,7 +279,9 @@ def _certificate_of(item: Description) -> str | None:
 
 def _with_proposal(error: ItemError, written: set[str], known: Sequence[str]) -> ItemError:
     """Add the nearest known name to an error that quotes an unknown one from the file."""
-    quoted = (word for word in _WORD.findall(error.reason) if word in written and word not in known)
+    # a word that the Chinese text lacks belongs to the English sentence, as "number" does
+    words = _WORD.findall(error.translations.get("zh-Hans", error.reason))
+    quoted = (word for word in words if word in written and word not in known)
     near = next(filter(None, (nearest(word, known) for word in quoted)), None)
     if near is None or near in _WORD.findall(error.reason):
         return error

@@ -132,7 +132,7 @@ def _result(source: Source, code: str) -> dict[str, Any]:
     }
     result.pop("shared", None)
     if "asks" in result:
-        granted = compile_questions(result.pop("asks"))[0]
+        granted = compile_questions(result.pop("asks"), *source.get("asks", {}).values())[0]
         result["granted"] = {key: granted[key] for key in ("required", "properties", "x-order")}
     is_plain = result["form"] == "decision" and not result["electronic"]
     return ({"delivery": ["download", "counter"]} if is_plain else {}) | result

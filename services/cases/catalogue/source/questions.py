@@ -59,9 +59,10 @@ def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def compile_questions(written: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the schema of questions that have no layout, and an answer to each."""
-    schema, example = _object_and_example(expand(written))
+def compile_questions(written: Mapping[str, Any], *outer: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the schema of questions that have no layout, and an answer to each. They may compute with those of the
+    `outer` sections."""
+    schema, example = _object_and_example(expand(written), *map(expand, outer))
     return schema | {"x-order": list(schema["properties"])}, example
 
 
@@ -109,10 +110,11 @@ def _with_plain_number(question: dict[str, Any]) -> dict[str, Any]:
     return question | {"kind": f"plain-{kind}"} if (kind := kind_of(question)) in DECIMALS else question
 
 
-def _object_and_example(questions: Questions) -> tuple[dict[str, Any], dict[str, Any]]:
+def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[str, Any], dict[str, Any]]:
     fields, example, required = {}, {}, []
+    typed = _with_inherited_kinds({name: each for section in (*outer, questions) for name, each in section.items()})
     for name, question in questions.items():
-        fields[name], example[name] = _field_and_example(_like_summand(question, questions) | question)
+        fields[name], example[name] = _field_and_example(typed[name])
         if question.get("optional") or fields[name].keys() & {"x-computed", NUMBER}:
             continue
         if fields[name].keys() & {"x-show-if", "x-show-within"}:
@@ -133,10 +135,20 @@ def _standard_rules(fields: dict[str, Any]) -> list[dict[str, Any]]:
     return rules
 
 
+def _with_inherited_kinds(questions: Questions) -> Questions:
+    typed = dict(questions)
+    for name, question in questions.items():
+        typed[name] = _like_summand(question, typed) | question
+    return typed
+
+
 def _like_summand(question: Mapping[str, Any], questions: Questions) -> dict[str, Any]:
-    """A sum has the kind, the unit and the decimal places of its first operand."""
-    name, _, column = str(question.get("sum", [""])[0]).partition(".")
-    first = expand(questions.get(name, {}).get("rows", {})).get(column, {}) if column else questions.get(name, {})
+    """A sum or a difference has the kind, the unit and the decimal places of the first question that it names."""
+    operands = map(str, question.get("sum", question.get("difference", ())))
+    name, _, column = next((each for each in operands if each[:1].isalpha()), "").partition(".")
+    first = questions.get(name, {})
+    if column:
+        first = _with_inherited_kinds(expand(first.get("rows", {}))).get(column, {})
     keys = ("kind", "unit", "decimals") if kind_of(first) in DECIMALS else ("unit",)
     return {key: first[key] for key in keys if key in first}
 

@@ -9,7 +9,7 @@ from services.cases.catalogue.source.texts import in_all_languages, with_note
 
 Questions = dict[str, dict[str, Any]]
 
-OPERATIONS: Final = ("sum", "product", "share")
+OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
 _ENDS_OF_PERIODS: Final = {"period": "date", "time-period": "day-time"}
 _OTHER: Final = {"zh-Hans": "其他", "en": "Other"}
 

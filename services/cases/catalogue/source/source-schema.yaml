@@ -87,6 +87,8 @@ $defs:
       rows: {$ref: "#/$defs/questions", maxProperties: 30}
       sum: {$ref: "#/$defs/operands", minItems: 1, maxItems: 30}
       product: {$ref: "#/$defs/operands", minItems: 2, maxItems: 10}
+      difference: {$ref: "#/$defs/operands", minItems: 2, maxItems: 2}
+      quotient: {$ref: "#/$defs/operands", minItems: 2, maxItems: 2}
       share: {$ref: "#/$defs/operands", minItems: 2, maxItems: 2}
       if: {$ref: "#/$defs/if"}
       unit: {$ref: "#/$defs/languages"}
@@ -106,6 +108,8 @@ $defs:
         - {required: [kind], properties: {kind: {enum: [amount, decimal]}}}
         - {required: [sum]}
         - {required: [product]}
+        - {required: [difference]}
+        - {required: [quotient]}
         - {required: [share]}
     else:
       properties: {min: {type: integer}, max: {type: integer}}

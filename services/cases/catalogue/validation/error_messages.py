@@ -125,6 +125,26 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "{field} 不是另一個欄位，或者沒有這個選項",
         "{field} is not another field, or does not have this choice",
     ),
+    "condition-question": (
+        "{field} 不是这张表里的另一个问题；行里的问题只能用于本行，或者写了 for_each 的材料",
+        "{field} 不是這張表裏的另一個問題；行裏的問題只能用於本行，或者寫了 for_each 的材料",
+        "{field} is not another field of this form; a row's are only for that row, and for documents with for_each",
+    ),
+    "condition-kind": (
+        "{field} 没有选项；数字和日期请用 from、to 写出范围",
+        "{field} 沒有選項；數字和日期請用 from、to 寫出範圍",
+        "{field} has no choices; compare a number or a day by its bounds, from and to",
+    ),
+    "always-late": (
+        "各环节至少要 {days} 天，办件不挂起就会超过承诺时限",
+        "各環節至少要 {days} 天，辦件不掛起就會超過承諾時限",
+        "the steps last at least {days} days, so every case that is not suspended will be late",
+    ),
+    "one-text": (
+        "这里只能写一段文字，不能写列表",
+        "這裏只能寫一段文字，不能寫列表",
+        "write one text here, not a list",
+    ),
     "age-nobody": (
         "没有人符合这个年龄范围",
         "沒有人符合這個年齡範圍",

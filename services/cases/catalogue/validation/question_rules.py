@@ -117,8 +117,10 @@ def _errors_of_condition(prefix: str, condition: Condition, questions: Questions
     """`prefix` is the path of the condition's two keys, up to `if` and `within`."""
     for name, values in condition.one_of.items():
         read = questions.get(name)
-        if not read or (read.kind != "list" and any(each not in (read.choices or (True, False)) for each in values)):
-            yield f"{prefix}if", localize("condition", field=name)
+        if not read:
+            yield f"{prefix}if", localize("condition-question", field=name)
+        elif wrong := [each for each in values if read.kind != "list" and each not in (read.choices or (True, False))]:
+            yield f"{prefix}if", _no_such_answer(read, wrong[0])
     for name, bounds in condition.within.items():
         kind = questions[name].kind if name in questions else None
         are_numbers = kind in _NUMBERS and all(decimals.number_of(each) is not None for each in bounds.values())
@@ -126,6 +128,13 @@ def _errors_of_condition(prefix: str, condition: Condition, questions: Questions
             yield f"{prefix}within", localize("comparison", field=name)
         elif not Condition(within={name: bounds}).is_met({name: next(iter(bounds.values()))}):
             yield f"{prefix}within", localize("empty-range", field=name)
+
+
+def _no_such_answer(question: Question, value: object) -> dict[str, str]:
+    if not question.choices and question.kind != "yes-no":
+        return localize("condition-kind", field=question.name)
+    known = "true, false" if question.kind == "yes-no" else ", ".join(map(str, question.choices))
+    return localize("unknown-value", word=f"{question.name}: {value}", proposal=localize("one-of", known=known))
 
 
 def _errors_of_siblings(json_path: str, question: Question, siblings: Questions) -> Errors:
@@ -146,12 +155,12 @@ def _errors_of_siblings(json_path: str, question: Question, siblings: Questions)
 
 def _errors_of_operands(json_path: str, question: Question, readable: Form) -> Errors:
     operation, operands = question.computed or ("", [])
-    units = {decimals.unit_of(question.schema)} if operation == "sum" else set()
+    units = {decimals.unit_of(question.schema)} if operation in ("sum", "difference") else set()
     for operand in (each for each in operands if decimals.number_of(each) is None):
         read = readable.question(operand)
         if read is None or read.kind not in _NUMBERS or "-" in operand:
             yield json_path, localize("operand", field=operand)
-        elif operation != "product":
+        elif operation not in ("product", "quotient"):
             units.add(decimals.unit_of(read.schema))
     if len(units := units - {""}) > 1:
         yield json_path, localize("units", units=", ".join(sorted(units)))

@@ -60,7 +60,7 @@ def test_an_item_with_every_kind_is_valid() -> None:
         ("result.fields", ["company", "holders"], "holders has rows"),
         ("counts_once", [{"answers": ["holders.number", "staff.number"]}], "of the same rows"),
         ("named_by", "scope", "scope takes several choices"),
-        ("documents.1.only_if", {"situation": ["end"]}, "does not have this choice"),
+        ("documents.1.only_if", {"situation": ["end"]}, "use one of: new, change"),
         ("documents.1.required", True, "required: false"),
         ("documents.3.for_each", "scope", "scope is not a question with rows"),
         ("documents.3.is_own_id", True, "is_own_id does not work for rows"),

@@ -45,7 +45,11 @@ def test_the_manuals_form_asks_computes_and_wants_what_it_says(check):
         ("sum: [holders.amount]", "sum: [holders.amout]", "amount?"),
         ("share: [amount,", "share: [name,", "name"),
         ("[months, area,", "[months, aera,", "area?"),
-        ("if: {situation: new}", "if: {situation: nwe}", "situation"),
+        ("if: {situation: new}", "if: {situation: nwe}", "new, moved"),
+        ("if: {area: {from: 500}}", "if: {area: '>500'}", "from and to"),
+        ("for_each: holders", "if: {name: 甲}", "for_each"),
+        ("sum: [holders.amount]", "difference: [holders.amount, area]", "平方米"),
+        ("title: 股东", "title: [股东, 发起人]", "not a list"),
         ("if: {situation: moved}", "if: {situaton: moved}", "situation?"),
         ("if: {area: {from: 500}}", "if: {area: {form: 500}}", "from?"),
         ("if: {area: {from: 500}}", "if: {area: {from: 五百}}", "area"),
@@ -64,6 +68,23 @@ def test_an_error_is_named_once_at_its_line(check, right, wrong, words):
     report = check(SOURCE.replace(right, wrong, 1))
     line, errors = SOURCE.partition(right)[0].count("\n") + 1, report.describe(report.errors, "en")
     assert [(int(each.split(":")[1]), words in each.split(": ", 2)[2]) for each in errors] == [(line, True)], errors
+
+
+def test_the_unit_of_a_column_reaches_what_is_computed_from_its_total(check):
+    (item,) = check(SOURCE + "    gap: {title: 差额, difference: [100, capital]}").descriptions
+    gap = item["result"]["granted"]["properties"]["gap"]
+    assert (gap["x-kind"], gap["x-unit"]["zh-Hans"], gap["x-decimals"]) == ("amount", "万元", 4)
+
+
+def test_no_name_is_proposed_for_a_word_of_the_message(check):
+    (error,) = check(SOURCE.replace("sum: [holders.amount]", "sum: [holders.name]")).errors
+    assert "id_number" not in error.reason
+
+
+def test_steps_that_break_the_promise_or_have_unsplit_choices_get_warnings(check):
+    report = check(SOURCE + "steps: [{name: 公示, min_days: 5, asks: {seen: {title: 异议, choices: [有，无]}}}]")
+    places = [each.split(": ")[1] for each in report.describe(report.warnings, "en")]
+    assert places == ["promised_days", "steps[0].asks.seen.choices"]
 
 
 def test_an_amount_alone_needs_nothing_that_the_previous_release_lacks(check):
