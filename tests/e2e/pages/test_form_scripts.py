@@ -1,0 +1,121 @@
+"""A browser evaluates conditions and computed values as the server does."""
+
+from __future__ import annotations
+
+import html
+import json
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import product
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, Route, expect
+
+from contracts.questions import Form
+from contracts.typed_forms import as_meant
+from gateway.pages.forms.fields import posted_values
+from gateway.pages.forms.formulas import formulas_of
+from gateway.web.templates import STATIC
+from tests.support.cases.company_item import company_answers, company_item, field, text
+from tests.support.e2e.pages import SHARED
+from tests.support.gateway.applicant_client import KEY, FakeDraft
+from tests.support.gateway.fakes import CASE, FakeRpc, GatewayClient, make_gateway_client, web_session
+from tests.support.gateway.staff_case import PAGE, staff
+from tests.support.repository import ROOT
+
+ITEM = company_item(documents=[])
+
+
+@pytest.fixture
+def page() -> Iterator[Page]:
+    with SHARED.using() as browser, browser.new_context() as context:
+        yield context.new_page()
+
+
+def show_forms(page: Page, forms: list[str]) -> None:
+    page.set_content("".join(f"<form>{each}</form>" for each in forms))
+    for script in ("numbers.js", "conditions.js"):
+        page.add_script_tag(path=STATIC / script)
+    page.dispatch_event("form", "input")
+
+
+def attribute(value: Any) -> str:
+    return f'"{html.escape(json.dumps(value))}"'
+
+
+@contextmanager
+def opened(gateway: GatewayClient, path: str) -> Iterator[Page]:
+    # fetch everything first: the gateway's event loop cannot run inside that of Playwright
+    responses = {path: gateway.get(path)}
+    responses |= {url: gateway.get(url) for url in re.findall('(?:src|href)="(/static/[^"]+)"', responses[path].text)}
+
+    def respond(route: Route) -> None:
+        response = responses.get(route.request.url.removeprefix("http://127.0.0.1"))
+        if response is None:
+            route.abort()
+            return
+        kept = {name: response.headers.get(name, "") for name in ("content-type", "content-security-policy")}
+        route.fulfill(status=response.status_code, headers=kept, body=response.content)
+
+    with SHARED.using() as browser, browser.new_context() as context:
+        page = context.new_page()
+        page.route("**/*", respond)
+        page.goto(f"http://127.0.0.1{path}")
+        yield page
+
+
+def test_conditions_agree_with_the_table_of_cases(page: Page) -> None:
+    cases, forms = json.loads((ROOT / "tests/support/cases/condition_cases.json").read_text()), []
+    for case in cases:
+        inputs = "".join(
+            f'<input name="{name}" value="{value}">'
+            for name, answer in case["answers"].items()
+            for value in posted_values(answer if isinstance(answer, list) else [answer])
+        )
+        one_of = attribute({name: posted_values(values) for name, values in case["one_of"].items()})
+        forms.append(
+            f"{inputs}<fieldset data-show-if={one_of} data-show-within={attribute(case['within'])}></fieldset>"
+        )
+    show_forms(page, forms)
+    shown = page.locator("fieldset").evaluate_all("parts => parts.map(part => !part.hidden)")
+    assert [case["name"] for case, is_shown in zip(cases, shown, strict=True) if is_shown != case["is_met"]] == []
+
+
+def test_computed_values_agree_with_the_server(page: Page) -> None:
+    typed = ("", "0", "1", "1.005", "-0.125", "3", "5万", "¥1,000.5", "５００元", "900719925474.01", "many")
+    wan, forms, expected = field("", "", kind="amount", unit=text("万元", "wan")), [], []
+    for (operation, kind), a, b in product(
+        (("sum", "amount"), ("product", "amount"), ("share", "decimal")), typed, typed
+    ):
+        schema = {"properties": {"a": wan, "b": wan, "c": field("", "", kind=kind, computed={operation: ["a", "b"]})}}
+        form = Form.of({"form": schema})
+        inputs = f'<input name="a" data-unit="万元" value="{a}"><input name="b" data-unit="万元" value="{b}">'
+        forms.append(f"{inputs}<output data-formula={attribute(formulas_of(form, {})['c'])}></output>")
+        expected.append(form.asked(as_meant(schema, {"a": a, "b": b})).get("c", "—"))
+    show_forms(page, forms)
+    expect(page.locator("output")).to_have_text(expected)
+
+
+def test_questions_and_shares_follow_what_an_applicant_types() -> None:
+    draft = FakeDraft(ITEM)
+    draft.form = company_answers()
+    gateway = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(), **draft.answers}))
+    gateway.cookies.set("onehall_web", "w-1")
+    with opened(gateway, f"/drafts/{KEY}/questions/1") as page:
+        expect(page.locator("#exits")).to_be_hidden()
+        page.fill("#area", "500")
+        expect(page.locator("#exits")).to_be_visible()
+    with opened(gateway, f"/drafts/{KEY}/questions/holders-k3") as page:
+        page.fill("#holders-k3-capital", "20")
+        expect(page.locator("#holders-k3-share")).to_have_text("66.67")
+
+
+def test_an_officer_sees_the_granted_amount_while_typing() -> None:
+    case = CASE | {"status": "accepted", "form": company_answers()}
+    with opened(
+        staff(file={"item": ITEM, "case": case, "actions": ["approve", "request_correction"]})[1], PAGE
+    ) as page:
+        page.fill('[name="granted.months"]', "2")
+        expect(page.locator("#granted output")).to_have_text("3012.50")
