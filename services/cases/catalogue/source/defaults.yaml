@@ -44,8 +44,6 @@ implied_kinds:
   rows: {type: array, x-kind: rows}
   several: {type: array, uniqueItems: true}
   list: {type: string, maxLength: 100, example: 示例}
-  plain-decimal: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,4})?$", maxLength: 17, example: "12.5"}
-  plain-amount: {type: string, pattern: "^[0-9]{1,12}([.][0-9]{1,2})?$", maxLength: 15, example: "100.00"}
 # the questions below are written as in a source. Every form begins with these
 applicant:
   full_name: {title: {zh-Hans: 姓名, en: Full name}, known: name, example: 李桂芳}

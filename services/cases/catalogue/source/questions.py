@@ -30,7 +30,6 @@ KEYWORDS: Final = {
     "decimals": "x-decimals",
 }
 """The keys of a question that become one keyword of its field."""
-_TYPED_KINDS: Final = ("rows", "several", "list", "day-time", "bank-card")
 _TEN_THOUSAND_YUAN: Final = {"zh-Hans": "万元", "en": "× 10,000 yuan"}
 
 
@@ -47,8 +46,6 @@ def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
         choices = {each["code"]: each["name"] for each in source["situations"]}
         sections.insert(0, (situations.TITLE, {situations.QUESTION: {"title": situations.TITLE, "choices": choices}}))
     questions = {name: each for _, asks in sections for name, each in asks.items()}
-    if not _needs_typed_numbers(source, questions):
-        questions = {name: _with_plain_number(each) for name, each in questions.items()}
     form, example = _object_and_example(questions)
     rules = [*_standard_rules(form["properties"]), *source.get("rules", ())]
     form = {"$schema": "https://json-schema.org/draft/2020-12/schema"} | form
@@ -89,25 +86,6 @@ def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
     if "asks" not in source:
         return [applicant, (remark["title"], remark["asks"])]
     return [applicant, *((title, each) for title, each in asks.items() if each)]
-
-
-def _needs_typed_numbers(source: Mapping[str, Any], questions: Questions) -> bool:
-    """A form that nothing computes with has its decimals as texts with a pattern. Replicas of 0.4 can serve those, so
-    it can be published during an upgrade."""
-    documents, result = source.get("documents"), source.get("result")
-    parts = [*questions.values(), *(documents.values() if isinstance(documents, dict) else ())]
-    tests = (test for each in parts if isinstance(each, dict) for test in each.get("if", {}).values())
-    numbers = (each for each in questions.values() if kind_of(each) in DECIMALS)
-    return (
-        any(isinstance(each, dict) for each in tests)
-        or any(each.keys() & {"min", "max", "decimals", *OPERATIONS} for each in numbers)
-        or any(kind_of(each) in _TYPED_KINDS or "x-until" in each.get("schema", ()) for each in questions.values())
-        or (isinstance(result, dict) and "asks" in result)
-    )
-
-
-def _with_plain_number(question: dict[str, Any]) -> dict[str, Any]:
-    return question | {"kind": f"plain-{kind}"} if (kind := kind_of(question)) in DECIMALS else question
 
 
 def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[str, Any], dict[str, Any]]:

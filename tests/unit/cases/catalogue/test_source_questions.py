@@ -87,9 +87,9 @@ def test_steps_that_break_the_promise_or_have_unsplit_choices_get_warnings(check
     assert places == ["promised_days", "steps[0].asks.seen.choices"]
 
 
-def test_an_amount_alone_needs_nothing_that_the_previous_release_lacks(check):
+def test_an_amount_is_a_decimal_whatever_else_the_form_asks(check):
     (item,) = check(SOURCE.partition("asks:")[0] + "asks: {店铺: {rent: {title: 租金, kind: amount}}}").descriptions
-    assert item["form"]["properties"]["rent"].keys() == {"type", "pattern", "maxLength", "x-title"}
+    assert item["form"]["properties"]["rent"]["x-kind"] == "amount"
 
 
 @pytest.mark.parametrize("template", templates.names())
