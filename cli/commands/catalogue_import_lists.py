@@ -98,9 +98,7 @@ def _read(content: bytes) -> dict[int, dict[str, str]]:
     found = []
     for table in table_reader.tables(content, shows_errors=True):
         for _, headings in islice(table.rows, _ROWS_WITH_TITLES):
-            columns = {
-                key: n for n, each in enumerate(headings) for key in _HEADINGS if cells.word(each) in _HEADINGS[key]
-            }
+            columns = _columns_of([cells.word(each) for each in headings])
             if "zh-Hans" in columns:
                 found.append(_cells_of(table.rows, columns, len(headings) if table.is_text else None))
                 break
@@ -109,6 +107,13 @@ def _read(content: bytes) -> dict[int, dict[str, str]]:
     if len(found) != 1 or not 0 < len(found[0]) <= MAX_ENTRIES:
         raise BrokenTable(0, _say("one sheet must have the heading 名称, and 1 to {limit:,} rows", limit=MAX_ENTRIES))
     return found[0]
+
+
+def _columns_of(headings: list[str]) -> dict[str, int]:
+    columns = {key: n for n, each in enumerate(headings) for key in _HEADINGS if each in _HEADINGS[key]}
+    # offices write 学校名称 or 机构名称. Alone in its row, that may be the sheet's title
+    names = [n for n, each in enumerate(headings) if each.endswith("名称") and n not in columns.values()]
+    return {"zh-Hans": names[0]} | columns if len(names) == 1 and sum(map(bool, headings)) > 1 else columns
 
 
 def _cells_of(rows: Iterable[Row], columns: dict[str, int], width: int | None) -> dict[int, dict[str, str]]:

@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 from starlette.datastructures import ImmutableMultiDict
 
-from contracts.questions import Condition, Form, Question, situations
+from contracts.questions import Condition, Form, Question, decimals, situations
 from gateway.web.page import Page
 
 PREFIX: Final = "_if."
@@ -58,7 +58,7 @@ class ChosenSituation:
     def documents_of(self, item: Mapping[str, Any]) -> list[dict[str, Any]]:
         """Return the documents that the choice leaves. Before any choice, these are the common ones.
 
-        `depends_on` has the titles of open questions that decide about a document, and `row` what its rows are called.
+        `depends_on` has the open questions that decide about a document, each with its unit. `row` names its rows.
         """
         if not self.form.documents:
             return list(item.get("documents", ()))
@@ -69,7 +69,8 @@ class ChosenSituation:
             if Condition(tests).is_met(self.answers):
                 group = self.form.questions.get(each.for_each or "")
                 known = {**self.form.questions, **(group.columns if group else {})}
-                titles = [known[name].title for name in each.asked_if.names if name in known and name not in decided]
+                undecided = [known[name] for name in each.asked_if.names if name in known and name not in decided]
+                depends_on = [(question, decimals.units_of(question.schema)) for question in undecided]
                 row = group and group.schema.get("x-row-title", group.title)
-                listed.append({**each.described, "required": each.is_required, "depends_on": titles, "row": row})
+                listed.append({**each.described, "required": each.is_required, "depends_on": depends_on, "row": row})
         return listed

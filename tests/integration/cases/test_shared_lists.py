@@ -74,7 +74,9 @@ def test_a_printed_list_imports_unchanged_and_a_city_can_add_to_a_shipped_one(ru
 def test_a_workbook_may_have_a_title_and_other_columns(run):
     with xlsxwriter.Workbook("schools.xlsx") as book:
         sheet = book.add_worksheet()
-        for index, row in enumerate([["全区学校"], ["序号", "名 称", "英文名称"], [1, "实验小学", "Lab School"]]):
+        for index, row in enumerate(
+            [["全区学校名称"], ["序号", "学校名 称", "英文名称"], [1, "实验小学", "Lab School"]]
+        ):
             sheet.write_row(index, 0, row)
     assert run("import-list", "schools", "schools.xlsx")[0] == 0
     assert run("lists", "schools")[1].splitlines()[1:] == ["实验小学,,Lab School,"]

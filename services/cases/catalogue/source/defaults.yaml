@@ -7,6 +7,7 @@ item:
   cross_region: {scope: city}
 texts:
   applicant: {zh-Hans: 申请人, en: About you}
+  situation: {zh-Hans: 您要办哪一种, en: What you apply for}
   free: {zh-Hans: 不收费, en: No fee}
   decision: {zh-Hans: 准予办理决定书, zh-Hant: 准予辦理決定書, en: Decision of approval}
 steps:

@@ -44,7 +44,8 @@ def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
     sections = _sections_of(source)
     if "situations" in source:
         choices = {each["code"]: each["name"] for each in source["situations"]}
-        sections.insert(0, (situations.TITLE, {situations.QUESTION: {"title": situations.TITLE, "choices": choices}}))
+        question = {"title": situations.TITLE, "choices": choices}
+        sections.insert(0, (defaults()["texts"]["situation"], {situations.QUESTION: question}))
     questions = {name: each for _, asks in sections for name, each in asks.items()}
     form, example = _object_and_example(questions)
     rules = [*_standard_rules(form["properties"]), *source.get("rules", ())]

@@ -22,7 +22,8 @@ def test_page_lists_the_documents_of_the_choice(chosen: str) -> None:
     page = client.get(f"/items/company?_if.situation={chosen}", headers=EN).text
     assert ("Old licence" in page) == (chosen == "change")
     assert (f'/apply?_if.situation={chosen}"' in page) == (chosen in ("new", "change"))
-    assert "depends on: Area" in page
+    assert "Only if: Area ≥ 500 m²" in page
+    assert "In every situation" not in page
     assert "One for each: Shareholder" in page
 
 
