@@ -311,7 +311,10 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
     with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
         session.execute(
-            text("ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean")
+            text(
+                "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
+                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text"
+            )
         )
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
