@@ -171,7 +171,7 @@ class FormValidator:
             if isinstance(answers, dict) and isinstance(answers.get(name), list) and len(answers[name]) > most
         ]
 
-    def walk(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
+    def walk_with_rules(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
         """Yield each answer that has rules beyond JSON Schema, with its object: its row, or the form."""
         for each in self._with_rules.walk({**self._context, **answers}):
             yield each, answers[each.row.group.name][each.row.index] if each.row else answers
@@ -181,7 +181,7 @@ class FormValidator:
             yield from errors
             return
         yield from self._by_schema.iter_errors(answers)
-        for answer, siblings in self.walk(answers) if isinstance(answers, dict) else ():
+        for answer, siblings in self.walk_with_rules(answers) if isinstance(answers, dict) else ():
             for path, rule, value in broken_rules(answer, siblings):
                 row = (answer.row.group.name, answer.row.index) if answer.row else ()
                 yield ValidationError(rule, path=[*row, *path], validator=rule, validator_value=value)
@@ -225,7 +225,7 @@ def as_filed(form: object, validator: FormValidator) -> Any:
 
 def add_computed(filed: dict[str, Any], validator: FormValidator) -> dict[str, Any]:
     """Add the computed values to a form in place, and return it."""
-    for answer, siblings in validator.walk(filed) if validator.computes else ():
+    for answer, siblings in validator.walk_with_rules(filed) if validator.computes else ():
         if answer.question.computed and answer.is_asked and answer.value is not None:
             # what a client has sent stays, so that a wrong value is refused
             siblings.setdefault(answer.question.name, answer.value)

@@ -99,7 +99,7 @@ def empty_fields(named: Sequence[Missing], validator: FormValidator, form: dict[
     requested = {each.field for each in named}
     return [
         Fault(pointer=f"/form{each.pointer}", rule="required", value=True)
-        for each, given in (() if validator.too_long(form) else validator.walk(form))
-        if each.key in requested and each.is_asked and each.question.name not in given
+        for each in (() if validator.too_long(form) else validator.form.walk(form))
+        if each.key in requested and each.is_asked and each.value in (None, [])
         if not (each.question.asked_if or each.question.computed or each.question.columns)
     ]
