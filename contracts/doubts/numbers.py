@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from contracts.doubts.doubt import Doubt
-from contracts.questions import Condition, kind_of
+from contracts.questions import Condition, cell_key, kind_of
 from contracts.telephones import telephone
 
 _MIN_LENGTH: Final = 8
@@ -30,6 +30,18 @@ def find(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[
         for other in field.get("x-unlike", ()):
             if answers.get(name) and answers.get(name) == answers.get(other):
                 yield Doubt(name, "same-answer", other)
+
+
+def find_counted_twice(item: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:
+    """Find a row that repeats what counts only once, such as an invoice. Duplicate detection only compares cases."""
+    for counted in item.get("counts_once", ()):
+        columns = [name.split(".") for name in counted["answers"] if "." in name]
+        seen: dict[tuple[str, ...], str] = {}
+        for row in answers.get(columns[0][0], ()) if columns else ():
+            keys = [cell_key(group, row, column) for group, column in columns]
+            values = tuple(re.sub(r"[\s-]", "", str(answers.get(key, ""))).upper() for key in keys)
+            if any(values) and (first := seen.setdefault(values, keys[-1])) != keys[-1]:
+                yield Doubt(keys[-1], "same-answer", first)
 
 
 def _telephone(name: str, answer: object) -> Iterator[Doubt]:

@@ -94,6 +94,13 @@ def test_what_is_ambiguous_stays_as_typed() -> None:
     } == unclear
 
 
+def test_what_counts_once_is_doubted_in_a_second_row() -> None:
+    item = ITEM | {"counts_once": [{"answers": ["company"]}, {"answers": ["holders.capital", "holders.name"]}]}
+    rows = [{"id": key, "name": "李桂芳", "capital": capital} for key, capital in ("a1", "b2", "c1")]
+    answers = company_answers(holders=[*rows, {"id": "d"}, {"id": "e"}])
+    assert find_doubts(item, answers) == [Doubt("holders-c-name", "same-answer", "holders-a-name")]
+
+
 def test_plausibility_checks_read_rows() -> None:
     assert find_doubts(ITEM, FORM.asked(company_answers())) == []
     assert find_doubts(ITEM, company_answers(holders=[FIRST, FIRST | {"id": "p1", "name": "同上"}])) == [
