@@ -48,12 +48,24 @@ class ChoiceList:
         key = search_key(typed)
         return [answer for answer, keys in self._keys.items() if key and any(key in each for each in keys)]
 
+    def similar(self, typed: str) -> list[str]:
+        """Return what `search` finds, or else the answers that have the typed characters in order, as in 成都武侯."""
+        key = search_key(typed)
+        return self.search(typed) or [
+            answer for answer, keys in self._keys.items() if key and any(_is_subsequence(key, each) for each in keys)
+        ]
+
     @cached_property
     def _keys(self) -> dict[str, set[str]]:
         return {
             each["name"]["zh-Hans"]: {search_key(text) for text in (*each["name"].values(), each.get("code")) if text}
             for each in self.entries
         }
+
+
+def _is_subsequence(part: str, text: str) -> bool:
+    rest = iter(text)
+    return all(character in rest for character in part)
 
 
 def search_key(text: str) -> str:

@@ -4,7 +4,11 @@
   const textOf = (control, form) => {
     const chosen = [...form.elements].filter((each) => each.name === control.name && each.checked).map((each) => each.labels[0].textContent.trim());
     if (control.type === "radio" || control.type === "checkbox") return chosen.join(", ");
-    return control.selectedOptions ? control.selectedOptions[0].textContent.trim() : control.value;
+    if (control.selectedOptions) return control.selectedOptions[0].textContent.trim();
+    if (control.type === "datetime-local") return control.value.replace("T", " ");
+    // a typed unit or currency sign replaces that of the field
+    const unit = /^[-\d.,]+$/.test(control.value) && document.getElementById(`${control.name}-unit`);
+    return unit ? `${control.value} ${unit.textContent}` : control.value;
   };
   for (const answer of document.querySelectorAll("details.oh-answer")) {
     const button = answer.querySelector("button");

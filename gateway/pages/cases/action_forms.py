@@ -262,6 +262,11 @@ def requested_documents(file: CaseFile) -> list[str]:
     return [each["document"] for each in _missing(file) if "document" in each]
 
 
+def requested_fields(file: CaseFile) -> list[str]:
+    """Return the key of the question or cell for each line of `missing_of`. It is empty in other lines."""
+    return [each.get("field", "") for each in _missing(file)]
+
+
 def _missing(file: CaseFile) -> list[dict[str, Any]]:
     if file["case"]["answer_by"] is None:
         return []

@@ -31,7 +31,7 @@ from gateway.pages.documents.attachments import (
     url_after_upload,
 )
 from gateway.pages.documents.unsent_answers import with_answers
-from gateway.pages.forms.rows import page_of_row, pressed_row, with_lists
+from gateway.pages.forms.rows import page_of_row, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.forms.whole_form import passed_on, posted_over
 from gateway.rpc_methods import cases
@@ -40,6 +40,9 @@ from gateway.web import edit_conflicts
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/cases")
+
+_MAX_UNFOLDED: Final = 20
+"""With more answers, the page folds the sections in which staff have requested nothing."""
 
 FROM_ROW: Final = "_from_row"
 """The name of the hidden field with which the page of a row names its row. Posting it does not send the correction."""
@@ -99,7 +102,8 @@ def _row_page(page: Page, file: CaseFile, form: FilledForm, posted: FormData, ro
         "cases/correct_row.html",
         case=file["case"],
         item=file["item"],
-        form=shown.for_browser(None),
+        form=shown.for_browser(None).with_requested(action_forms.requested_fields(file)),
+        row=row,
         hidden=[*passed_on(posted, form, FROM_ROW), (FROM_ROW, row)],
         note=action_forms.request_note(file),
         missing=action_forms.missing_of(file, page.translate),
@@ -230,12 +234,15 @@ async def correction_page(
     context["documents"] = [each for each in context["documents"] if not named or each["code"] in {*named, *added}]
     context["declarations_at"] = context["documents_at"]
     context["documents_at"] += "/correct"
+    requested = action_forms.requested_fields(file)
     return page.render(
         "kiosk/correct.html" if page.channel is KIOSK_CHANNEL else "cases/correct.html",
         status=status,
         case=file["case"],
         item=file["item"],
-        form=with_lists(form, file["item"], masked=page.channel is KIOSK_CHANNEL),
+        anchors=[row_of(each) or each for each in requested],
+        is_folded=any(requested) and len(form.answered) > _MAX_UNFOLDED,
+        form=with_lists(form.with_requested(requested), file["item"], masked=page.channel is KIOSK_CHANNEL),
         note=action_forms.request_note(file),
         missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),

@@ -132,7 +132,7 @@ def documents_context(
     # the applicant can hand in everything that staff have requested, even if the platform could get it from an issuer
     named = set(action_forms.requested_documents(file)) - evidence.fetched(file)
     also = evidence.left_to_applicant(file) | named if may_attach else ()
-    documents = described(file["item"], file["documents"], page, also, errors, earlier)
+    documents = described(file["item"], file["documents"], page, also, errors, earlier, case.get("form") or {})
     for document in documents:
         document["is_required"] |= document["code"] in named
         document["is_missing"] |= document["code"] in named.intersection(file.get("outstanding", ()))

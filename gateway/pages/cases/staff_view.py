@@ -29,7 +29,8 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.action_forms import Choice, Correction
 from gateway.pages.documents import missing_certificate_photo
-from gateway.pages.forms.rows import group_of
+from gateway.pages.documents.row_documents import rows_of_documents
+from gateway.pages.forms.rows import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
@@ -66,6 +67,8 @@ class Row:
 
     papers: Sequence[dict[str, Any]]
     answers: Sequence[Answer]
+    row_title: str = ""
+    """The title of the repeating group's row to which the documents and answers belong."""
 
 
 def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: FormData) -> dict[str, Any]:
@@ -98,6 +101,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "for_callers": status_text.for_callers(file, page.translate),
         "waived": [name for code, name in action_forms.documents_of(file, page.translate) if code in waived],
         "rows": (rows := _rows(common["form"], documents, file, correction)),
+        "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
         "tables": _tables(common["form"], rows, correction),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
         "unanswered": unanswered,
@@ -207,18 +211,31 @@ def _rows(
     form: FilledForm | None, documents: Sequence[dict[str, Any]], file: CaseFile, correction: Correction | None
 ) -> list[Row]:
     """Return the rows of the page. First comes each document that proves answers according to the item (`x-shown-by`),
-    with these answers beside it. The last row has all other documents and answers."""
+    with these answers beside it. The next row has the other documents and answers. Last come the rows of repeating
+    groups that have documents of their own."""
     differing, can_be_asked = file.get("differs_from_account", ()), correction.fields if correction else {}
-    beside: dict[str, list[Answer]] = {each["code"]: [] for each in documents}
+    owners = rows_of_documents(file["item"], form.content if form else {})
+    beside: dict[str, list[Answer]] = {}
+    of_rows: dict[str, list[dict[str, Any]]] = {}
+    for each in documents:
+        if each["code"] in owners:
+            of_rows.setdefault(owners[each["code"]].key, []).append(each)
+        else:
+            beside[each["code"]] = []
+    cells: dict[tuple[str, str], list[Answer]] = {}
     others: list[Answer] = []
     for field in form.answered if form else ():
         value = form.answer(field, masked=False) if form else ""
         answer = Answer(field.label, value, field.name in differing, can_be_asked.get(field.name))
         if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
             beside.get(document, others).append(answer)
-    rows = [Row([each], beside[each["code"]]) for each in documents if beside[each["code"]]]
-    left = [each for each in documents if not beside[each["code"]]]
-    return [*rows, Row(left, others)] if left or others else rows
+        elif row_of(field.name) in of_rows:
+            cells.setdefault((row_of(field.name), field.row_title), []).append(answer)
+    last = [Row(of_rows[key], answers, title) for (key, title), answers in cells.items()]
+    first = [Row([each], beside[each["code"]]) for each in documents if beside.get(each["code"])]
+    placed = {each["code"] for row in (*first, *last) for each in row.papers}
+    left = [each for each in documents if each["code"] not in placed]
+    return [*first, *([Row(left, others)] if left or others else []), *last]
 
 
 def _tables(form: FilledForm | None, rows: Sequence[Row], correction: Correction | None) -> list[Table]:

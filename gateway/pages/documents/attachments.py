@@ -17,11 +17,13 @@ from chassis.domain.case_responses import AttachmentView, DocumentsView, Documen
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
 from contracts.questions import situations
+from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.i18n import Catalogue
 from gateway.pages.documents.missing_certificate_photo import printed_in
+from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web import form_recovery
@@ -56,13 +58,17 @@ def described(
     also: Collection[str] = (),
     errors: Mapping[str, str] = MappingProxyType({}),
     earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
+    answers: Mapping[str, Any] = MappingProxyType({}),
 ) -> list[dict[str, Any]]:
     """Return the documents of a draft or case as the page shows them: those that the applicant has to bring, and those
     that have files.
 
     `also` are others that the applicant may bring. `errors` says what is wrong with a document, by its code
     (`split_document_errors`). `earlier` are files that they can hand in again (`cases.list_earlier_files`).
+    With `answers`, the document of a row says whose it is.
     """
+    # other people can see the screen of a kiosk
+    owners = {} if page.channel is KIOSK_CHANNEL else owners_of_documents(item, answers)
     by_code = {each["code"]: each for each in found["asked"]}
     declared_codes = {each["document"] for each in found["declared"] if not each["is_demanded"]}
     printed = printed_in(item)
@@ -73,14 +79,14 @@ def described(
         is_asked = document["source"] == "applicant" and document.get("code") not in unneeded
         if not is_asked and not files and document.get("code") not in also:
             continue
-        code = document["code"]
+        code, name = document["code"], page.translate.pick(document["name"])
         shown.append(
             {
                 "code": code,
                 # only in a joint case: the parts that need the document
                 "parts": [page.translate.pick(part["item_name"]) for part in document.get("items", [])],
                 "is_past": document.get("is_past", False),
-                "name": page.translate.pick(document["name"]),
+                "name": page.translate("rows.document", document=name, name=owners[code]) if code in owners else name,
                 "hint": page.translate.pick(document.get("hint")),
                 "blank": document.get("blank"),
                 "sample": document.get("sample"),

@@ -26,6 +26,7 @@ def with_answers(file: CaseFile, answers: Mapping[str, Any]) -> tuple[CaseFile, 
     changed, documents = file.copy(), file["documents"].copy()
     documents["asked"] = [*documents["asked"], *views_of(file["uploads_by_rule"], added - shown)]
     changed["item"], changed["documents"] = situations.resolve(item, answers, shown - before), documents
+    changed["case"] = {**file["case"], "form": dict(answers)}
     return changed, added
 
 

@@ -38,7 +38,9 @@ async def show_documents(page: ThisPage, draft: str) -> Response:
         step=opened.step_of(opened.documents.address),
         back=opened.before(opened.documents.address),
         url=opened.address,
-        documents=described(opened.item, opened.found["documents"], page, earlier=earlier),
+        documents=described(
+            opened.item, opened.found["documents"], page, earlier=earlier, answers=opened.draft["form"]
+        ),
         documents_at=opened.address,
         shown_at=opened.documents.address,
         declarations_at=opened.check.address,

@@ -132,7 +132,9 @@ class DraftContext:
     @property
     def has_list(self) -> bool:
         """Whether the application has a page that lists all its steps."""
-        return not self.page.channel.is_own_device or len(self.steps) > MAX_STEPS
+        # sections that later answers may add count, too: "step 1 of 5" must not lead to ten pages
+        hidden = 0 if self.is_on_one_page else len(self.form.sections) - len(self.groups)
+        return not self.page.channel.is_own_device or len(self.steps) + hidden > MAX_STEPS
 
     def step_of(self, url: str) -> tuple[int, int] | None:
         """Return which step the page at this URL is, and how many steps there are. Return `None` if the application has
@@ -155,10 +157,12 @@ class DraftContext:
     def list_of(self, row: str) -> str:
         """Return the URL of the list from which the page of a row was opened."""
         origin, group = self.page.request.query_params.get(ORIGIN), group_of(row)
+        is_there = any(each.key == row for each in Form.of(self.item).rows(group, self.draft["form"]))
+        anchor = row if is_there else group
         if origin in _ORIGINS:
-            return f"{self.address}/{origin}#{group}"
+            return f"{self.address}/{origin}#{anchor}"
         number = next(number for number, part in enumerate(self.item["layout"], 1) if group in part["fields"])
-        return f"{self.address}/questions/{ALL if self.is_on_one_page else number}#{group}"
+        return f"{self.address}/questions/{ALL if self.is_on_one_page else number}#{anchor}"
 
     def page_of(self, group: str, form: FilledForm) -> FilledForm:
         """Return the part of a form that is on one page. `group` is a section's number, `ALL`, or the key of a row.

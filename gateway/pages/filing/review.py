@@ -267,7 +267,7 @@ async def _page(
     earlier = (
         await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.has_documents_on_last_page else {}
     )
-    documents = described(item, found, page, errors=at, earlier=earlier)
+    documents = described(item, found, page, errors=at, earlier=earlier, answers=opened.draft["form"])
     is_at_kiosk = page.channel is KIOSK_CHANNEL
     answers = _answers(opened, form) if is_at_kiosk else {}
     before = form.answered_before() if is_at_kiosk else None

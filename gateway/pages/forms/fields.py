@@ -23,6 +23,8 @@ LIST_FROM = 8
 SEARCH_FROM: Final = 60
 """The length from which on people type into a shared list, and the browser proposes entries."""
 
+_MAX_PROPOSALS: Final = 200
+"""Enough for the counties of any province."""
 _TRUE, _FALSE = "true", "false"
 _DIGITS: Final = r"\d|\\d|\[(?:\d-\d|\d)+\]|\{\d+(?:,\d*)?\}|[*+?|)]|\((?:\?:)?"
 _ONLY_DIGITS: Final = re.compile(rf"\^(?:{_DIGITS})+\$")
@@ -91,6 +93,8 @@ class Field:
     formula: Formula | None = None
     row_title: str = ""
     """The title of a cell's row, with which its label begins."""
+    is_requested: bool = False
+    """Whether staff have asked to correct the answer."""
 
     @property
     def own_label(self) -> str:
@@ -109,6 +113,11 @@ class Field:
     def entries(self) -> shared_lists.ChoiceList:
         """The shared list. It is not copied into `choices`, because each of 200 rows may have thousands of entries."""
         return shared_lists.get(self.schema.get("x-list", ""))
+
+    @property
+    def proposals(self) -> list[str]:
+        """The entries that a typed text may mean. Some browsers in apps show no `datalist`."""
+        return [] if self.value in self.entries else self.entries.similar(str(self.value))[:_MAX_PROPOSALS]
 
     @property
     def has_answer(self) -> bool:
@@ -134,6 +143,10 @@ class ListedRow:
     cells: list[tuple[Field, str]]
     """Each cell that is asked, with its answer as text."""
 
+    @property
+    def is_empty(self) -> bool:
+        return not any(text for cell, text in self.cells if not cell.formula)
+
 
 @dataclass(frozen=True, slots=True)
 class RowList:
@@ -141,6 +154,7 @@ class RowList:
     rows: list[ListedRow]
     max_rows: int
     new_key: str
+    repeats_heading: bool
 
     @property
     def doubt_marks(self) -> str:
@@ -152,6 +166,10 @@ class RowList:
 class Section:
     title: str
     fields: tuple[Field, ...]
+
+    @property
+    def needs_attention(self) -> bool:
+        return any(each.is_requested or each.fault or each.doubt or each.is_new for each in self.fields)
 
 
 def build_field(

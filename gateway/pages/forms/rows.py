@@ -76,7 +76,7 @@ def with_lists(form: FilledForm, item: Mapping[str, Any], *, masked: bool = Fals
         return form
     model, pick = Form.of(item), form.translate.pick
 
-    def listed(field: Field) -> Field:
+    def listed(field: Field, heading: str) -> Field:
         if field.control != "rows":
             return replace(field, control="cell") if row_of(field.name) else field
         group, rows = model.questions[field.name], []
@@ -89,11 +89,16 @@ def with_lists(form: FilledForm, item: Mapping[str, Any], *, masked: bool = Fals
             rows.append(ListedRow(row.key, pick(row.title), cells))
         # idempotency: the page has the new row's id, so that pressing the button twice adds one row
         new_key = f"{field.name}-{secrets.token_hex(4)}"
+        # the browser's back button leaves an empty row behind
+        new_key = next((row.key for row in rows if row.is_empty), new_key)
         title = pick(group.schema.get("x-row-title", group.title))
-        return replace(field, listed=RowList(title, rows, group.max_rows, new_key))
+        return replace(field, listed=RowList(title, rows, group.max_rows, new_key, heading == field.label))
 
     return replace(
-        form, sections=tuple(replace(part, fields=tuple(map(listed, part.fields))) for part in form.sections)
+        form,
+        sections=tuple(
+            replace(part, fields=tuple(listed(each, part.title) for each in part.fields)) for part in form.sections
+        ),
     )
 
 

@@ -22,7 +22,6 @@ from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
 from gateway.problems import describe_error
 
-_MAX_PROPOSALS = 8
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
 have this name."""
@@ -180,9 +179,8 @@ class FilledForm:
         if field_error["rule"] == "pattern" and (right := field.example or field.hint):
             return self.translate("form.like", example=right)
         rule, value = field_error["rule"], field_error.get("value")
-        if rule == "x-list" and (found := field.entries.search(str(field.value))):
-            labels = (field.entries.label(each, self.translate.language) for each in found[:_MAX_PROPOSALS])
-            return self.translate("answer.proposals", entries=self.translate("list.comma").join(labels))
+        if rule == "x-list" and field.proposals:
+            return self.translate("answer.proposals")
         if rule in ("minimum", "maximum"):
             value = field.shown(value)
         elif rule == "x-not-before":
@@ -200,6 +198,9 @@ class FilledForm:
         """Return the form so that it says where known answers came from. `sources` has the source of each answer in
         words, by the name of its field."""
         return self._with_each(lambda field: replace(field, source=sources.get(field.name, "")))
+
+    def with_requested(self, names: Collection[str]) -> FilledForm:
+        return self._with_each(lambda field: replace(field, is_requested=True) if field.name in names else field)
 
     def without_unasked(self) -> FilledForm:
         """Return the form without the answers to questions that are hidden."""

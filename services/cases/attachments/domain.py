@@ -32,6 +32,8 @@ HANDED_IN: Final = (RECEIVED, CLEAN)
 MAX_FILES_PER_DOCUMENT: Final = 10
 MAX_FILES: Final = 100
 """The most files of one draft or case: two for each of the 50 documents that an item may have."""
+MAX_ROW_FILES: Final = 400
+"""The most files by which that limit grows: two for each document of a row."""
 MAX_TOTAL_BYTES: Final = 250 * 1024 * 1024
 """The largest total size of the files of one draft or case, in bytes."""
 MAX_UNFILED_BYTES: Final = 300 * 1024 * 1024
@@ -242,13 +244,17 @@ def require_quota(document: Document, existing: Iterable[Attachment], length: in
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
     # the application and the steps have a quota each, so that neither can use up the other's
     counted = [each for each in counted if each.is_of_step == document.code.startswith(STEP_PREFIX)]
-    if len(counted) >= MAX_FILES:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MAX_FILES}])
+    if len(counted) >= (limit := _max_files([document.code, *(each.document for each in counted)])):
+        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": limit}])
     # large pictures are made smaller after their upload, so no file counts with more than the largest size that is
     # stored
     used_bytes = sum(min(each.length, MAX_BYTES) for each in counted)
     if used_bytes + min(length, document.max_bytes) > MAX_TOTAL_BYTES:
         raise InvalidInput([{"pointer": "/file", "rule": "file.total", "value": MAX_TOTAL_BYTES // 2**20}])
+
+
+def _max_files(codes: Iterable[str]) -> int:
+    return MAX_FILES + min(2 * len({code for code in codes if "--" in code}), MAX_ROW_FILES)
 
 
 def named_upload_error(index: int, document: str | None, status: str, error: str | None) -> Fault | None:
@@ -276,8 +282,8 @@ def quota_errors(counted: Sequence[tuple[str, int]], documents: Mapping[str, Doc
         for code, document in documents.items()
         if codes.count(code) > document.max_files
     ]
-    if len(codes) > MAX_FILES:
-        errors.append(Fault(pointer="/documents", rule="file.count", value=MAX_FILES))
+    if len(codes) > (limit := _max_files(codes)):
+        errors.append(Fault(pointer="/documents", rule="file.count", value=limit))
     if sum(length for _, length in counted) > MAX_TOTAL_BYTES:
         errors.append(Fault(pointer="/documents", rule="file.total", value=MAX_TOTAL_BYTES // 2**20))
     return errors

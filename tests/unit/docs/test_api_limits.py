@@ -52,6 +52,7 @@ ROWS: dict[str, tuple[int | Rule, ...]] = {
     "a DOCX or OFD when it is unpacked": UNPACKED,
     "files of a document": (attachments.MAX_FILES_PER_DOCUMENT,),
     "files of a draft or a case": (attachments.MAX_FILES, attachments.MAX_TOTAL_BYTES // MB),
+    "further files for the documents of rows": (attachments.MAX_ROW_FILES,),
     "files in all drafts of a person": (attachments.MAX_UNFILED_BYTES // MB,),
     "unfinished uploads of a person": (attachments.MAX_CONCURRENT_UPLOADS,),
     "parts of a resumable upload": (attachments.MAX_PARTS,),

@@ -86,7 +86,7 @@ def is_search(field: Field) -> bool:
 def _proposals(field: Field, language: str) -> list[Choice]:
     """A long list does not fit on the screen, so people type a part of an entry, and touch a match."""
     entries = field.entries
-    found = entries.search(field.value) if is_search(field) else [each for each, _ in entries.options(language)]
+    found = entries.similar(field.value) if is_search(field) else [each for each, _ in entries.options(language)]
     return [Choice(each, entries.label(each, language)) for each in found[:MAX_PROPOSALS]]
 
 

@@ -50,8 +50,11 @@ def test_a_long_list_is_searched_without_scripts() -> None:
     assert FilledForm.posted(item, FormData({"at": "广安区"}), ZH).content == {"at": "四川省广安市广安区"}
     error = Fault(pointer="/form/at", rule="x-list", value="regions")
     (wrong,) = FilledForm.posted(item, FormData({"at": "朝阳区"}), ZH).with_errors([error]).wrong_fields
-    assert "北京市" in wrong.fault
-    assert "长春市" in wrong.fault
+    assert (wrong.fault, wrong.proposals) == (ZH("answer.proposals"), ["北京市朝阳区", "吉林省长春市朝阳区"])
+    (shortened,) = FilledForm.posted(item, FormData({"at": "成都 武侯"}), ZH).answered
+    assert (shortened.value, shortened.proposals) == ("成都 武侯", ["四川省成都市武侯区"])
+    chosen = FormData([("at", "北京市朝阳区"), ("at", "朝阳区")])
+    assert FilledForm.posted(item, chosen, ZH).content == {"at": "北京市朝阳区"}
 
 
 @pytest.mark.parametrize(("area", "asked"), [("499.99", []), ("500", ["exits"])])

@@ -113,6 +113,13 @@ def test_double_press_adds_one_row_and_going_back_leaves_no_empty_one() -> None:
     assert draft.form["holders"] == HOLDERS
 
 
+def test_a_row_left_empty_by_the_back_button_is_used_again_and_shown_afterwards() -> None:
+    client = signed_in(MergedDraft().answers)[1]
+    row = Tab(client, f"{DRAFT}/questions/2").add()
+    tab = Tab(client, f"{DRAFT}/questions/2")
+    assert f"holders-{tab.add_third()['id']}" == row == tab.page.url.fragment
+
+
 def test_error_on_the_review_page_leads_to_its_row() -> None:
     _, client = signed_in(MergedDraft(holders=[HOLDERS[0], HOLDERS[1] | {"capital": "0"}]).answers)
     row = Tab(client, Tab(client, f"{DRAFT}/check").find('<a href="([^"]+)">Shareholder 2: Capital'))
@@ -222,6 +229,21 @@ def test_correction_keeps_untouched_rows_and_shows_an_error_at_its_row() -> None
     tab.send({"_row_changes": "holders-gone-name=x&area=1&holders=&%ff"})
     assert [row["id"] for row in rpc.of("cases.act_on_case")[0][3]["holders"]] == ["k3", "p1"]
     assert tab.find('id="holders-p1-capital" name="_open_row" value="([^"]+)"') == "holders-p1"
+
+
+def test_correction_of_a_long_form_leads_to_the_requested_cell_and_keeps_the_rest() -> None:
+    answers = correcting()
+    file = answers["cases.get_case_file"]
+    file["case"] |= {"answer_by": "2027-01-11", "form": company_answers(holders=[*HOLDERS, THIRD | {"id": "n"}])}
+    details = {"missing": [{"field": "holders-p1-capital"}], "labels": {"holders-p1-capital": {"en": "Capital"}}}
+    file["history"] = [{"event": "case.correction-requested", "details": details, "note": None, "sequence": 2}]
+    rpc, client = signed_in(answers)
+    tab = Tab(client, CORRECT)
+    unfolded, folded = tab.page.text.split(translate("correct.other-answers"))
+    assert unfolded.count('href="#holders-p1"') == unfolded.count(translate("correct.requested")) == 1
+    assert 'name="area"' in folded
+    tab.send(follow=False)
+    assert rpc.of("cases.act_on_case")[0][3]["area"] == company_answers()["area"]
 
 
 def test_correction_keeps_changed_rows_in_another_language() -> None:
