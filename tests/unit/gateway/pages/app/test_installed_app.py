@@ -128,6 +128,7 @@ def test_offline_form_returns_404_for_an_item_that_is_not_online() -> None:
 @pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
 def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     saved = {"revision": 1, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
+    saved["form"] = {"people": 2}
     rpc, gateway = signed_in(**{"identity.get_known_facts": {"name": "张三"}, "cases.begin_draft": saved})
     opener = gateway.get("/app/who", headers=JSON).json()["opener"]
     typed = {"_opener": opener, "item": "residence-permit", "begun_offline": "1", "changed": "people", "people": "2"}
