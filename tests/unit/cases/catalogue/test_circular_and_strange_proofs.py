@@ -85,6 +85,14 @@ def test_cycle_with_an_alternative_is_no_error(alternative):
     assert errors_of(items) == []
 
 
+def test_a_document_that_only_one_situation_requires_closes_a_cycle():
+    items = ring(2)
+    items[1]["documents"][0] |= {"required": False, "only_if": {"situation": ["lost"]}}
+    assert errors_of(items) == []
+    items[1]["documents"][0]["required_then"] = True
+    assert [error.item for error in errors_of(items)] == ["ring-0"]
+
+
 def test_two_alternatives_that_both_lead_back_are_a_cycle():
     """Each document can come from two issuers, and still nobody can begin."""
     items = [item("a", [["p", "q"]], "r"), item("b", [["r"]], "p"), item("c", [["r"]], "q")]
