@@ -18,7 +18,7 @@ from contracts.credit_codes import credit_code
 from contracts.errors import Fault, InvalidInput
 from contracts.id_numbers import is_id_number
 from contracts.identity_documents import recognized
-from contracts.questions import MAX_ROWS, Answer, Condition, Form, with_row_ids
+from contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
 from contracts.telephones import telephone
 from services.cases.answer_rules import broken_rules, has_rules
 from services.cases.answer_rules import is_day as is_day
@@ -113,10 +113,6 @@ def _has_forbidden_characters(field: Mapping[str, Any], answer: object) -> bool:
     if not isinstance(answer, str):
         return False
     return bool(_CONTROL_CHARACTERS.search(answer) or (typed_forms.is_one_line(field) and _BREAK.search(answer)))
-
-
-def is_asked(field: Mapping[str, Any], form: Mapping[str, Any]) -> bool:
-    return Condition.of_field(field).is_met(form)
 
 
 def only_asked(form: Mapping[str, Any], validator: FormValidator) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput
+from contracts.questions import Condition
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import static_url
@@ -193,10 +194,10 @@ def test_cases_refuses_what_is_not_asked_for(item: Any) -> None:
 
 def _asked_of(form: dict[str, Any], example: dict[str, Any]) -> dict[str, Any]:
     properties = form["properties"]
-    return {name: value for name, value in example.items() if validation.is_asked(properties[name], example)}
+    return {name: value for name, value in example.items() if Condition.of_field(properties[name]).is_met(example)}
 
 
 def test_condition_does_not_treat_1_as_true() -> None:
-    assert not validation.is_asked({"x-show-if": {"a": [True]}}, {"a": 1})
-    assert validation.is_asked({"x-show-if": {"a": [True]}}, {"a": True})
-    assert not validation.is_asked({"x-show-if": {"a": [True]}}, {})
+    assert not Condition.of_field({"x-show-if": {"a": [True]}}).is_met({"a": 1})
+    assert Condition.of_field({"x-show-if": {"a": [True]}}).is_met({"a": True})
+    assert not Condition.of_field({"x-show-if": {"a": [True]}}).is_met({})
