@@ -41,7 +41,7 @@ def rules_of(description: Mapping[str, Any]) -> dict[str, Any]:
     """Return the description without its version and its texts. What is left are the rules: two
     versions with the same rules ask applicants for the same things."""
     rules = {
-        name: content if name in _BINDING else _without_words(content)
+        name: content if name in _BINDING else without_words(content)
         for name, content in description.items()
         if name != "version" and name not in _CHANGES_NO_FORM
     }
@@ -53,14 +53,14 @@ def rules_of(description: Mapping[str, Any]) -> dict[str, Any]:
     return rules
 
 
-def _without_words(content: Any) -> Any:
+def without_words(content: Any) -> Any:
     if isinstance(content, dict):
         if _is_text(content):
             return None
         # 5 in a draft must not turn from 元 into 万元
         unit = {"x-unit": unit_of(content)} if content.get("x-kind") in DECIMALS else {}
-        return {name: _without_words(inner) for name, inner in content.items()} | unit
-    return [_without_words(inner) for inner in content] if isinstance(content, list) else content
+        return {name: without_words(inner) for name, inner in content.items()} | unit
+    return [without_words(inner) for inner in content] if isinstance(content, list) else content
 
 
 def _is_text(content: dict[str, Any]) -> bool:

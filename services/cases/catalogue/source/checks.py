@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from copy import copy
 from dataclasses import dataclass, field, replace
 from functools import cache, reduce
 from operator import getitem
@@ -23,8 +24,9 @@ from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.source import compiler, files
-from services.cases.catalogue.source.compiler import Description, Source, merge_patch
+from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.files import ItemFile
+from services.cases.catalogue.source.patches import merge_patch
 from services.cases.catalogue.source.question_checks import errors_of_questions
 from services.cases.catalogue.source.questions import KEYWORDS, defaults
 from services.cases.catalogue.source.shorthands import expand
@@ -72,14 +74,30 @@ class Report:
 
 def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Report:
     """Check files by themselves, with each other, and with the published items."""
-    report, is_complete = Report(), True
+    report = Report()
     for path in dict.fromkeys(paths):
         try:
             report.files.append(files.read(path))
-            _check_file(report, report.files[-1])
+        except BrokenCatalogue as broken:
+            report.errors += broken.errors
+    check_together(report, published)
+    return report
+
+
+def check_each(report: Report) -> bool:
+    """Check each of the report's files by itself, and return whether all of them compile."""
+    is_complete = not report.errors
+    for file in report.files:
+        try:
+            _check_file(report, file)
         except BrokenCatalogue as broken:
             report.errors += broken.errors
             is_complete = False
+    return is_complete
+
+
+def check_together(report: Report, published: Sequence[Description]) -> None:
+    is_complete = check_each(report)
     codes = [code for file in report.files for code in file.items]
     report.errors += [item_error(code, "$.code", "twice", code=code) for code in set(codes) if codes.count(code) > 1]
     others = [each for each in published if each["code"] not in codes]
@@ -97,7 +115,11 @@ def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Repo
     _check_copies(report, others, {each["code"]: each for each in published})
     for file in report.files:
         _check_codes_stay(report, file, published)
-    return report
+
+
+def is_well_formed(source: Source) -> bool:
+    """Return whether the compiler can trust the shape of a source of one region."""
+    return _validator()(_source_schema()).is_valid(source) and not any(errors_of_questions(source))
 
 
 def _check_file(report: Report, file: ItemFile) -> None:
@@ -169,7 +191,7 @@ def _unsplit_lists(part: dict[str, Any], keys: Keys = ()) -> Iterator[Violation]
     """Find lists such as [甲，乙]. A Chinese keyboard types a comma at which YAML does not split."""
     for key, value in part.items():
         match value:
-            case dict():
+            case dict() if key != "lifted":
                 yield from _unsplit_lists(value, (*keys, key))
             case [str(text)] if re.search("[，、]", text):
                 yield Violation((*keys, key), localize("wide-comma", text=text))
@@ -285,7 +307,7 @@ def _with_proposal(error: ItemError, written: set[str], known: Sequence[str]) ->
     near = next(filter(None, (nearest(word, known) for word in quoted)), None)
     if near is None or near in _WORD.findall(error.reason):
         return error
-    message = {"en": error.reason, **error.translations}
+    message = error.translations if "en" in error.translations else {"en": error.reason, **error.translations}
     return item_error(error.item, error.json_path, "proposal", error=message, proposal=localize("meant", near=near))
 
 
@@ -296,9 +318,10 @@ def _in_words_of_source(error: ItemError, source: Source) -> ItemError:
     if error.json_path == "$.example" and answer and answer[1] not in source.get("example", {}):
         path = ".items.properties.".join(filter(None, answer.groups()))
         return item_error(error.item, f"$.form.properties.{path}", "no-example", name=answer[2] or answer[1])
-    return replace(
-        error, translations={tag: text.replace("x-known", "known") for tag, text in error.translations.items()}
-    )
+    translations = copy(error.translations)
+    if isinstance(translations, dict):
+        translations.update({tag: text.replace("x-known", "known") for tag, text in translations.items()})
+    return replace(error, translations=translations)
 
 
 def _as_errors(code: str, violations: Iterable[Violation]) -> list[ItemError]:
@@ -318,10 +341,13 @@ def _source_schema() -> dict[str, Any]:
     item = item_rules.item_schema()
     keywords = item["$defs"]["field"]["properties"]
     question = {key: keywords[keyword] for key, keyword in KEYWORDS.items()}
+    # null removes the lower limit that a decimal has by default
+    keywords = keywords | {"x-minimum": item["$defs"]["decimal"] | {"type": ["string", "null"]}}
     question |= {"kind": {"enum": list(defaults()["kinds"])}, "schema": {"properties": keywords}}
     derived = {
         "properties": {
             "applicant": {"items": {"enum": list(defaults()["more_of_applicant"])}},
+            "usual_steps": {"additionalProperties": item["properties"]["steps"]["items"]},
             "documents": {"additionalProperties": item["properties"]["documents"]["items"]},
         },
         "$defs": {"question": {"properties": question}},

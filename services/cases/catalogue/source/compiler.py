@@ -8,22 +8,22 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any, Final
 
 from chassis.domain import department_codes
 from services.cases.catalogue import material_names
 from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.source.patches import merge_patch, restore_spelling
 from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults
 from services.cases.catalogue.source.steps import compile_steps, is_plain
-from services.cases.catalogue.source.texts import in_all_languages, with_all_languages
+from services.cases.catalogue.source.texts import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
 Source = dict[str, Any]
 Description = dict[str, Any]
 
-ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions")
+ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions", "translations", "usual_steps", "lifted")
 _ONLY_ONLINE: Final = ("form", "layout", "example", "parts")
 _LEVELS: Final = ((10, "provincial"), (8, "municipal"), (6, "county"), (3, "township"))
 """The number of zeros at the end of a region's twelve digits, and its level."""
@@ -70,12 +70,14 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
         item.setdefault("department_name", name)
     if "asks" in own or "form" in own:
         item.pop("generated", None)
-    _expand_short_forms(item)
+    _expand_short_forms(item, own)
     has_procedure = "parts" not in own and (online or not missing_to_open(own))
     if has_procedure or "result" in own:
         item["result"] = _result(own, source["code"])
     if has_procedure:
         item = defaults()["item"] | {"steps": compile_steps([])} | item
+    if "usual_steps" in own and "steps" in item:
+        item["steps"] = [each | own["usual_steps"].get(each["code"], {}) for each in item["steps"]]
     if "documents" in item:
         _expand_documents(item)
     if online:
@@ -83,25 +85,14 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
     )
-    return description
+    return restore_spelling(description, own.get("lifted", {}))
 
 
 def level_of(region: str) -> str:
     return next((level for zeros, level in _LEVELS if region.ljust(12, "0").endswith("0" * zeros)), "village")
 
 
-def merge_patch(target: Any, patch: Mapping[str, Any]) -> dict[str, Any]:
-    """Apply a JSON Merge Patch (RFC 7386)."""
-    patched = dict(target) if isinstance(target, dict) else {}
-    for name, value in patch.items():
-        if value is None:
-            patched.pop(name, None)
-        else:
-            patched[name] = merge_patch(patched.get(name), value) if isinstance(value, dict) else value
-    return patched
-
-
-def _expand_short_forms(item: Description) -> None:
+def _expand_short_forms(item: Description, source: Source) -> None:
     if keywords := item.pop("keywords", None):
         given = keywords if isinstance(keywords, dict) else {}
         words = [in_all_languages(each) for each in given.get("zh-Hans", next(iter(given.values()), keywords))]
@@ -111,7 +102,10 @@ def _expand_short_forms(item: Description) -> None:
         paid = {"amount": str(item["fee"]), "text": {"zh-Hans": f"{amount}元", "en": f"{amount} yuan"}}
         item["fee"] = {"amount": "0", "text": defaults()["texts"]["free"]} if amount == "0" else paid
     if isinstance(item.get("questions"), dict):
-        item["questions"] = [{"question": question, "answer": answer} for question, answer in item["questions"].items()]
+        item["questions"] = [
+            {"question": translated(question, source), "answer": answer}
+            for question, answer in item["questions"].items()
+        ]
     if "steps" in item and is_plain(item["steps"]):
         item["steps"] = compile_steps(item["steps"])
     if "counts_once" in item and "service" in item:
@@ -122,12 +116,13 @@ def _expand_short_forms(item: Description) -> None:
 
 def _result(source: Source, code: str) -> dict[str, Any]:
     written = source.get("result", {})
+    has_own_form = "form" in source or source.get("applicant") is False
     result = {
         "code": f"{code}-result" if re.fullmatch("[a-z0-9-]{2,57}", code) else f"result-{_hash(code)}",
         "name": defaults()["texts"]["decision"],
         "form": "decision",
         "electronic": False,
-        **({} if "form" in source else {"fields": ["full_name", "id_document", "id_number"]}),
+        **({} if has_own_form else {"fields": ["full_name", "id_document", "id_number"]}),
         **({"name": written} if isinstance(written, str) else written),
     }
     result.pop("shared", None)

@@ -45,7 +45,7 @@ class ItemFile:
     def locate(self, error: ItemError) -> tuple[int, str]:
         """Return the line and the JSONPath in this file for an error in the source or in what it compiles to."""
         source = self.items.get(error.item, {})
-        path = _path_in_source(source, re.sub(r"\['([^']*)'\]", r".\1", error.json_path))
+        path = path_in_source(source, error.json_path)
         while path.startswith("$."):
             for each in (f"$.regions.{source.get('region')}{path[1:]}", path):
                 if each in self.lines:
@@ -116,7 +116,9 @@ def _walk(node: yaml.Node, path: str) -> Iterator[tuple[str, yaml.Node, yaml.Nod
         yield from _walk(value, inner)
 
 
-def _path_in_source(source: Source, path: str) -> str:
+def path_in_source(source: Source, path: str) -> str:
+    """Convert a JSONPath in a description to one in the source of its region."""
+    path = re.sub(r"\['([^']*)'\]", r".\1", path)
     if found := re.fullmatch(r"\$\.(documents|questions)\[(\d+)\](.*)", path):
         part, index, rest = found.groups()
         rest = re.sub("only_if|only_within", "if", rest)

@@ -15,7 +15,7 @@ from contracts.questions import DEFAULT_ROWS, Form, decimals, situations
 from contracts.questions.question import DECIMALS
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
-from services.cases.catalogue.source.texts import in_all_languages, with_note
+from services.cases.catalogue.source.texts import in_all_languages, translated, with_note
 
 KEYWORDS: Final = {
     "title": "x-title",
@@ -76,6 +76,8 @@ def compile_condition(written: Mapping[str, Any], one_of: str, within: str) -> d
 
 
 def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
+    if source.get("applicant") is False:
+        return {}
     more = {name: defaults()["more_of_applicant"][name] for name in source.get("applicant", ())}
     return {**defaults()["applicant"], **more}
 
@@ -83,10 +85,11 @@ def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
 def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
     title, remark = defaults()["texts"]["applicant"], defaults()["remark"]
     asks = {title: expand(each) for title, each in source.get("asks", {}).items()}
-    applicant = title, applicant_questions(source) | asks.pop(title["zh-Hans"], {})
+    standard = applicant_questions(source)
+    first = [(title, standard | asks.pop(title["zh-Hans"], {}))] if standard else []
     if "asks" not in source:
-        return [applicant, (remark["title"], remark["asks"])]
-    return [applicant, *((title, each) for title, each in asks.items() if each)]
+        return [*first, (remark["title"], remark["asks"])]
+    return [*first, *((translated(title, source), each) for title, each in asks.items() if each)]
 
 
 def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -94,6 +97,9 @@ def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[s
     typed = _with_inherited_kinds({name: each for section in (*outer, questions) for name, each in section.items()})
     for name, question in questions.items():
         fields[name], example[name] = _field_and_example(typed[name])
+        if question.get("optional") and "pattern" in question.get("schema", ()) and "example" not in question:
+            # no example can be made up for an unknown pattern
+            del example[name]
         if question.get("optional") or fields[name].keys() & {"x-computed", NUMBER}:
             continue
         if fields[name].keys() & {"x-show-if", "x-show-within"}:
@@ -140,7 +146,7 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
     field |= compile_condition(question.get("if", {}), "x-show-if", "x-show-within")
     if "unit" in question and kind not in DECIMALS:
         field["x-title"] = with_note(question["title"], question["unit"])
-    field |= question.get("schema", {})
+    field = {key: value for key, value in (field | question.get("schema", {})).items() if value is not None}
     field["x-title"] = in_all_languages(field["x-title"])
     example = question.get("example", field["enum"][0] if field.get("enum") else example)
     if kind in DECIMALS and (number := decimals.number_of(_as_text(example))) is not None:

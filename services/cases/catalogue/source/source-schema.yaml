@@ -37,7 +37,17 @@ properties:
     dependentRequired: null
     properties: {shared: {type: boolean}, asks: {$ref: "#/$defs/questions", maxProperties: 30}}
   questions: {type: [object, array], maxProperties: 50, additionalProperties: {$ref: "#/$defs/languages"}}
-  applicant: {type: array, uniqueItems: true}
+  applicant: {type: [array, boolean], not: {const: true}, uniqueItems: true}
+  translations: {type: object, maxProperties: 200, additionalProperties: {$ref: "#/$defs/languages", type: object}}
+  usual_steps:
+    type: object
+    propertyNames: {enum: [apply, accept, correct, issue, refuse]}
+    additionalProperties: {required: null, properties: {code: null, role: null, next: null}}
+  lifted:
+    type: object
+    # whose item it is and who may apply is never a matter of spelling
+    propertyNames: {not: {enum: [code, version, online, service, department, authority, region, audience, assurance, parts]}}
+    additionalProperties: {type: object, required: [digest, patch]}
   rules: {type: array, maxItems: 50, items: {type: object}}
   asks:
     type: object
@@ -99,7 +109,7 @@ $defs:
       example: {type: [string, number, boolean, array]}
       schema:
         type: object
-        properties: {enum: {type: array, items: {type: [string, integer]}}, format: {type: string}, maxLength: {type: integer}}
+        properties: {enum: {type: array, items: {type: [string, integer]}}, format: {type: [string, "null"]}, maxLength: {type: integer}}
     dependentSchemas:
       rows: &entries {properties: {min: {maximum: 200}, max: {maximum: 200}}}
       several: *entries

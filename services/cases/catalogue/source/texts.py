@@ -18,6 +18,12 @@ def in_all_languages(text: str | Mapping[str, str]) -> dict[str, str]:
     return {"zh-Hans": simplified, "zh-Hant": traditional, "en": given.get("zh-Hans", simplified), **given}
 
 
+def translated(key: str, source: Mapping[str, Any]) -> str | dict[str, str]:
+    """Return a text that a source writes as a key, with the other languages that it gives for it."""
+    others = source.get("translations", {}).get(key)
+    return {**others, "zh-Hans": key} if others else key
+
+
 def with_note(text: str | Mapping[str, str], note: str | Mapping[str, str]) -> dict[str, str]:
     """Return a text with another one in brackets, such as 面积（平方米）."""
     notes = in_all_languages(note)

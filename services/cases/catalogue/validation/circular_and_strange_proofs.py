@@ -176,7 +176,7 @@ def _error(item: Description, index: int, key: str, document_kind: str, end: dic
         end,
     ]
     return error_messages.item_error(
-        item["code"], f"$.documents[{index}]", key, path=error_messages.localize_path(path)
+        item["code"], f"$.documents[{index}]", key, path=error_messages.localize_path(path), why=end
     )
 
 
@@ -184,14 +184,17 @@ def _circular(graph: ProofGraph, cycle: list[Node], first: frozenset[str]) -> It
     codes = [code for kind, code in cycle if kind == ITEM]
     start = cycle.index((ITEM, min(codes, key=lambda code: (code not in first, code))))
     turned = cycle[start:] + cycle[:start]
-    path, json_path = [], ""
+    path, circle, json_path = [], [], ""
     for (_, code), (_, document_kind) in zip(turned[::2], turned[1::2], strict=True):
         item = graph.items[code]
         index = next(index for index, accepted in graph.needs(item) if document_kind in accepted)
         json_path = json_path or f"$.documents[{index}]"
         path += [_item(item), _document(item["documents"][index])]
+        circle.append({"item": item["name"], "document": item["documents"][index]["name"]})
     path.append(_item(graph.items[turned[0][1]]))
-    return error_messages.item_error(turned[0][1], json_path, "circular", path=error_messages.localize_path(path))
+    return error_messages.item_error(
+        turned[0][1], json_path, "circular", path=error_messages.localize_path(path), circle=circle
+    )
 
 
 def _item(item: Description) -> dict[str, str]:

@@ -553,15 +553,24 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
 }
 
 
+class Message(dict[str, str]):
+    """A sentence by language. It remembers what it was made of, so that the editor's pages can word it differently."""
+
+    key: str
+    arguments: dict[str, Any]
+
+
 def localize(key: str, /, **values: Any) -> dict[str, str]:
     """Return the sentence in every language.
 
     Values that are texts in several languages are inserted in the same language.
     """
-    return {
-        language: sentence.format(**{name: pick(value, language) for name, value in values.items()})
+    message = Message(
+        (language, sentence.format(**{name: pick(value, language) for name, value in values.items()}))
         for language, sentence in zip(LANGUAGES, _SENTENCES[key], strict=True)
-    }
+    )
+    message.key, message.arguments = key, values
+    return message
 
 
 def localize_path(parts: list[dict[str, str]]) -> dict[str, str]:

@@ -155,7 +155,8 @@ def _looser_keyword(answer: Description, asked: Description) -> str | None:
     for rule in _SAME:
         if rule in asked and answer.get(rule) != asked[rule] and not _is_phone(answer, asked):
             return rule
-    for rule in _MAX_RULES:
+    # among choices, only the choices themselves count
+    for rule in () if "enum" in asked else _MAX_RULES:
         if rule in asked and answer.get(rule, asked[rule] + 1) > asked[rule]:
             return rule
     for rule in _MIN_RULES:

@@ -1,0 +1,1 @@
+"""Departments edit the sources of their own service items, and publish them."""

@@ -1,0 +1,55 @@
+# The editor's wording of the messages in catalogue/validation/error_messages.py that speak of YAML or of codes, or propose nothing:
+# simplified Chinese and English. `message.key` applies only to an error at that key of the source.
+other-item: ["这样修改后，“{item}”会出错：{error}", "This change would break “{item}”: {error}"]
+missing: [请填写这一项, Fill this in]
+missing.choices: &choices [请填写选项，每行一个, "Enter the choices, one a line"]
+too-few.choices: *choices
+only-with.several: *choices
+only-with.other: *choices
+too-few: ["至少要有 {limit} 项，请添加", "Add entries: it needs at least {limit}"]
+missing-limit: [请填写天数，有了时限才能网上办理, Enter the number of days. Nobody can apply online without a time limit]
+over-promised: [承诺时限超过了法定时限，请缩短承诺时限, The promised time limit is longer than the statutory one. Shorten it]
+always-late:
+  - 各环节至少要 {days} 天，会超过承诺时限。请延长承诺时限，或者缩短环节
+  - The steps take at least {days} days, so every case will be late. Promise more days, or shorten a step
+type-integer: [请填写整数，不带单位，例如 5, "Enter a whole number without a unit, such as 5"]
+pattern-amount: [请填写金额，不带单位，例如 20 或 20.50；不收费请填 0, "Enter an amount without a unit, such as 20 or 20.50, or 0 for no fee"]
+result-field: &gone [这里用到的一个问题已经删除。请重新选择，或者撤销删除, "A question that this needs was deleted. Choose another, or undo that"]
+result-label: *gone
+condition: *gone
+condition-question:
+  - 条件里的问题已经删除，或者不能用在这里。请重新选择，或者去掉条件
+  - The question of this condition was deleted or cannot be used here. Choose another, or remove the condition
+unknown-value.if: [条件里的选项已经删除，请重新选择, The choice of this condition was deleted. Choose another]
+condition-kind: ["{field}没有选项，请改用一个选择题作为条件", "{field} has no choices. Use a question with choices for the condition"]
+comparison:
+  - 请选择另一个数字或日期问题，范围写成 500 或 2027-01-05
+  - Choose another question for a number or a date, and write limits such as 500 or 2027-01-05
+condition-circle: ["这些问题互为条件：{path}。请去掉其中一个条件", "These questions depend on each other: {path}. Remove one condition"]
+computed-circle: ["这些问题互相依赖：{path}。请修改其中一个", "These questions depend on each other: {path}. Change one of them"]
+empty-range: [下限大于上限，请修改其中一个, The lower limit is above the upper one. Change one of them]
+age-nobody: [没有人符合这个年龄范围，请把较小的年龄写在前面, Nobody is of this age. Put the lower age first]
+no-day: [这里需要一个日期问题。请重新选择，或者把问题改回日期, "This needs a question for a date. Choose one, or make the question a date again"]
+no-document: [证件号码需要“证件类型”及其原有选项，请撤销对它的修改, The ID number needs the question for its document with its choices. Undo that change]
+operand: [只能用数字或金额问题来计算，请重新选择, Only numbers and amounts can be computed with. Choose again]
+for-each: [对应的多行问题已经删除，请重新选择, The question with rows was deleted. Choose another]
+other-kind: &kind [这项设置不适用于这种问题。请清空它，或者更改类型, "This does not apply to this kind of question. Clear it, or change the kind"]
+keyword-kind: *kind
+rows-in-rows: [这里不能使用多行问题，请更改类型, A question with rows cannot stand here. Change its kind]
+no-example:
+  - "{name}的限制可能使它无法填写。请放宽限制，或者重新选择类型"
+  - The limits of {name} may allow no answer. Widen them, or choose its kind again
+known:
+  - 平台已经掌握申请人的这项信息，不应再让申请人填写。请选择自动填入；如果问的是别人，请选择别人的信息
+  - The platform knows this about the applicant. Have it filled in, or say that it is about somebody else
+shown-by: [用来核对这个答案的材料已经删除。请重新选择，或者撤销删除, "The document that proves this answer was deleted. Choose another, or undo that"]
+result-photo: [证照上的照片要来自一份只收图片的材料，请重新选择, The photo must come from a document that accepts only pictures. Choose again]
+follow-closed: [本事项没有开通容缺受理，请取消“可以后补”, "This service has no provisional acceptance, so do not let the document follow"]
+declared-closed: [本事项没有开通告知承诺，请取消以承诺代替, "This service takes no declarations, so do not let one replace the document"]
+circular:
+  - 循环证明：这些事项互相等待，谁也办不成。请删除这份材料、改为选交，或者允许以承诺代替
+  - "Circular proof: these services wait for each other. Remove this document, make it optional, or let a declaration replace it"
+strange: ["奇葩证明：{why}。请更改材料的来源，或者删除它", "Strange proof: {why}. Change who has the document, or remove it"]
+source: ["来源不对：{why}。请改为由申请人提供", "Wrong source: {why}. Let the applicant provide it"]
+paper-nobody-holds: [没有事项签发这种电子证照，请重新选择或者删除这个条件, "No service issues this certificate. Choose another, or remove the condition"]
+official-twice: ["{other}也使用这个事项编码，请核对", "{other} has the same official code. Check it"]
