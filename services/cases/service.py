@@ -51,6 +51,7 @@ from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
+from services.cases.item_editing.service import ItemEditingEntrypoints
 from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
 from services.cases.lists.service import ListEntrypoints
@@ -98,6 +99,7 @@ class CasesService(
     OfficialEntrypoints,
     ConsultationEntrypoints,
     OpeningEntrypoints,
+    ItemEditingEntrypoints,
     OverviewEntrypoints,
     ProgressEntrypoints,
     ApplicantContactEntrypoints,

@@ -264,9 +264,9 @@ def errors_in(form: object, validator: FormValidator, at: str = "/form") -> list
     return list(found.values())[:MAX_ERRORS]
 
 
-def require_storable(form: object, pointer: str, max_bytes: int = MAX_BYTES) -> str:
+def require_storable(form: object, pointer: str, max_bytes: int = MAX_BYTES, max_depth: int = MAX_DEPTH) -> str:
     """Return the value as canonical JSON. Raise `InvalidInput` if it is too large or cannot be stored."""
-    errors = list(_unstorable(form, pointer))
+    errors = list(_unstorable(form, pointer, max_depth))
     if errors:
         raise InvalidInput(errors[:MAX_ERRORS])
     canonical = json.dumps(form, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
@@ -293,7 +293,7 @@ def field_error(pointer: str, rule: str, value: Any) -> Fault:
     return Fault(pointer=pointer, rule=rule, value=value)
 
 
-def _unstorable(value: object, pointer: str, depth: int = 0) -> Iterator[Fault]:
+def _unstorable(value: object, pointer: str, max_depth: int = MAX_DEPTH, depth: int = 0) -> Iterator[Fault]:
     """Yield errors for values that are valid JSON but cannot be stored, or are nested too deeply."""
     if isinstance(value, str):
         if _UNSTORABLE.search(value):
@@ -302,18 +302,18 @@ def _unstorable(value: object, pointer: str, depth: int = 0) -> Iterator[Fault]:
         if not math.isfinite(value):
             yield field_error(pointer, "type", "number")
     elif isinstance(value, dict | list):
-        yield from _unstorable_parts(value, pointer, depth + 1)
+        yield from _unstorable_parts(value, pointer, max_depth, depth + 1)
 
 
-def _unstorable_parts(whole: dict[str, Any] | list[Any], pointer: str, depth: int) -> Iterator[Fault]:
-    if depth > MAX_DEPTH:
-        yield field_error(pointer, "maxDepth", MAX_DEPTH)
+def _unstorable_parts(whole: dict[str, Any] | list[Any], pointer: str, max_depth: int, depth: int) -> Iterator[Fault]:
+    if depth > max_depth:
+        yield field_error(pointer, "maxDepth", max_depth)
         return
     for name, part in whole.items() if isinstance(whole, dict) else enumerate(whole):
         if _UNSTORABLE.search(str(name)):
             yield field_error(pointer, "characters", "no NUL, no lone surrogate")
         else:
-            yield from _unstorable(part, f"{pointer}/{escaped(str(name))}", depth)
+            yield from _unstorable(part, f"{pointer}/{escaped(str(name))}", max_depth, depth)
 
 
 def _convert_error(error: ValidationError, at: str) -> Iterator[Fault]:

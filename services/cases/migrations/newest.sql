@@ -641,6 +641,28 @@ CREATE TABLE inbox_parked (
     parked_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+CREATE TABLE item_draft_history (
+    code text NOT NULL,
+    revision integer NOT NULL,
+    source json NOT NULL
+);
+
+CREATE TABLE item_drafts (
+    code text NOT NULL,
+    department text NOT NULL,
+    regions text[] NOT NULL,
+    source json NOT NULL,
+    base json,
+    base_versions jsonb NOT NULL,
+    revision integer NOT NULL,
+    status text NOT NULL,
+    authors text[] NOT NULL,
+    saved_by text NOT NULL,
+    saved_at timestamp with time zone NOT NULL,
+    field text NOT NULL,
+    review json
+);
+
 CREATE TABLE item_versions (
     code text NOT NULL,
     version integer NOT NULL,
@@ -1143,7 +1165,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0092');
+INSERT INTO alembic_version VALUES ('0093');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1309,6 +1331,12 @@ ALTER TABLE ONLY inbox_cursor
 
 ALTER TABLE ONLY inbox_parked
     ADD CONSTRAINT inbox_parked_pkey PRIMARY KEY (source, subject, sequence);
+
+ALTER TABLE ONLY item_draft_history
+    ADD CONSTRAINT item_draft_history_pkey PRIMARY KEY (code, revision);
+
+ALTER TABLE ONLY item_drafts
+    ADD CONSTRAINT item_drafts_pkey PRIMARY KEY (code);
 
 ALTER TABLE ONLY item_versions
     ADD CONSTRAINT item_versions_pkey PRIMARY KEY (code, version);
@@ -1711,6 +1739,9 @@ ALTER TABLE ONLY evidence_to_recheck
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_agreement_fkey FOREIGN KEY (agreement) REFERENCES agreements(id);
+
+ALTER TABLE ONLY item_draft_history
+    ADD CONSTRAINT item_draft_history_code_fkey FOREIGN KEY (code) REFERENCES item_drafts(code);
 
 ALTER TABLE ONLY joint_declarations
     ADD CONSTRAINT joint_declarations_joint_fkey FOREIGN KEY (joint) REFERENCES joint_cases(number);

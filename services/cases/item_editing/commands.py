@@ -1,0 +1,96 @@
+"""Saves, undoes and discards changes to a source, with optimistic locking."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from contracts.errors import TextChanged
+from contracts.item_editing import ItemDraft, Source
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.item_editing import access, limits, queries, store
+from services.cases.item_editing.store import Draft, as_json
+from services.cases.transaction import Transaction
+from services.cases.validation import require_text
+
+_MAX_FIELD: Final = 1000
+
+
+def save_draft(tx: Transaction, code: str, source: Source, revision: int, field: str = "") -> ItemDraft:
+    """Save a source, also one with errors. What one person types into one `field` is undone in one step."""
+    draft = queries.require_own(tx, code, lock=True)
+    # this comes before the revision, so that a request can be repeated if its response was lost
+    if as_json(source) == as_json(draft.source):
+        return queries.view(tx, draft)
+    _require_revision(draft, revision)
+    saved = write(tx, draft, source, require_text(field[:_MAX_FIELD], "/field", _MAX_FIELD) or "")
+    # only a source that `write` accepts says whose it is, and the error rolls the transaction back
+    access.require_may_change(tx.actor, draft.source, source)
+    return queries.view(tx, saved)
+
+
+def write(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Draft:
+    """Replace the source of a locked draft. The caller checks access."""
+    _require_not_submitted(draft)
+    limits.require_savable(source, draft.source)
+    _require_free_codes(tx, draft, source)
+    saved = store_revision(tx, draft, source, field)
+    if not field or (draft.field, draft.saved_by) != (field, tx.actor.subject):
+        store.push_history(tx.session, draft)
+    return saved
+
+
+def undo(tx: Transaction, code: str, revision: int) -> ItemDraft:
+    draft = queries.require_own(tx, code, lock=True)
+    _require_revision(draft, revision)
+    if (earlier := store.pop_history(tx.session, draft.code)) is not None:
+        access.require_may_change(tx.actor, draft.source, earlier)
+        if as_json(earlier) == as_json(draft.base) and not store.has_history(tx.session, draft.code):
+            store.close(tx.session, draft.code)
+        else:
+            store_revision(tx, draft, earlier)
+    return queries.view(tx, queries.find(tx, draft.code))
+
+
+def discard(tx: Transaction, code: str, revision: int) -> None:
+    draft = queries.require_own(tx, code, lock=True)
+    if draft.status != "unchanged":
+        _require_revision(draft, revision)
+        access.require_may_change(tx.actor, draft.source, draft.base)
+        store.close(tx.session, draft.code)
+
+
+def store_revision(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Draft:
+    saved = replace(
+        draft,
+        source=source,
+        revision=draft.revision + 1,
+        status="draft",
+        authors=list(dict.fromkeys([*draft.authors, tx.actor.subject])),
+        saved_by=tx.actor.subject,
+        saved_at=tx.now,
+        field=field,
+    )
+    store.save(tx.session, saved)
+    return saved
+
+
+def _require_not_submitted(draft: Draft) -> None:
+    if draft.status in store.IN_REVIEW:
+        raise limits.refusal("submitted", draft.code)
+
+
+def _require_revision(draft: Draft, revision: int) -> None:
+    _require_not_submitted(draft)
+    if revision != draft.revision:
+        raise TextChanged("item", draft.code, draft.revision)
+
+
+def _require_free_codes(tx: Transaction, draft: Draft, source: Source) -> None:
+    """A region's override can name any code, and must not replace somebody else's item that way."""
+    for code, own in split_by_region(source).items():
+        if code in tx.catalogue:
+            item = tx.catalogue.get(code)
+            is_ours = code in draft.base_versions or item.description.get("service") == draft.code
+            if not is_ours or (item.department, item.region) != (own["department"], str(own["region"])):
+                raise limits.refusal("taken", code)

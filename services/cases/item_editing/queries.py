@@ -1,0 +1,83 @@
+"""Reads the source that editors work on: an item's draft, or else what is published."""
+
+from __future__ import annotations
+
+from contracts.errors import NotFound
+from contracts.item_editing import ItemDraft
+from services.cases.catalogue import document_kinds
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.item_editing import access, store
+from services.cases.item_editing.store import Draft
+from services.cases.transaction import Transaction
+
+
+def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool = False) -> ItemDraft:
+    shown = view(tx, require_own(tx, code), check=check)
+    if with_papers:
+        # imported guides define thousands of kinds, which nobody could choose from
+        in_use = {*document_kinds.shipped(), *store.as_json(shown["source"]).split('"')}
+        results = (item.description["result"] for item in tx.catalogue.all() if "result" in item.description)
+        issued = {each["code"]: each["name"] for each in results if each["electronic"] or each["code"] in in_use}
+        kinds = tx.catalogue.document_kinds.items()
+        shown["papers"] = {kind: each["name"] for kind, each in kinds if kind in in_use} | issued
+        shown["certificates"] = list(issued)
+    return shown
+
+
+def require_readable(tx: Transaction, code: str) -> Draft:
+    """Officers who are no editors read a draft only while it is in review."""
+    draft = store.load(tx.session, code) if access.is_officer(tx.actor) else None
+    if draft and draft.status in store.IN_REVIEW and access.can_read(tx.actor, draft.source):
+        return draft
+    return require_own(tx, code)
+
+
+def require_own(tx: Transaction, code: str, lock: bool = False) -> Draft:
+    access.require_editor(tx.actor)
+    if lock:
+        store.lock(tx.session, code)
+    draft = find(tx, code)
+    if not access.can_read(tx.actor, draft.source):
+        raise NotFound("item", code)
+    return require_own(tx, draft.code, lock) if lock and draft.code != code else draft
+
+
+def find(tx: Transaction, code: str) -> Draft:
+    """Return the draft of an item's service, or its published source. The caller checks access."""
+    draft = store.load(tx.session, code) or published(tx, code)
+    if draft is None:
+        raise NotFound("item", code)
+    return draft if draft.code == code else store.load(tx.session, draft.code) or draft
+
+
+def published(tx: Transaction, code: str) -> Draft | None:
+    """Read from the database, because the catalogue in memory follows a publication only a moment later."""
+    session = tx.session
+    source = catalogue_store.load_sources(session, [code]).get(code)
+    if source is None and store.load_published_versions(session, [code]):
+        source = catalogue_store.load_last_open(session, code)[0]
+    if (source := source or store.load_source_of_service(session, code)) is None:
+        return None
+    if "regions" in source:
+        source = catalogue_store.load_newest_source(session, list(split_by_region(source))) or source
+    source.pop("version", None)
+    versions = store.load_published_versions(session, list(split_by_region(source)))
+    return Draft(source["code"], source, source, versions, store.get_revision(session, source["code"]))
+
+
+def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
+    own = access.own_regions(tx.actor, draft.source)
+    return {
+        "code": draft.code,
+        "source": draft.source,
+        "revision": draft.revision,
+        "status": draft.status,
+        "is_new": draft.base is None,
+        "online": any(tx.catalogue.get(code).is_online for code in draft.base_versions if code in tx.catalogue),
+        "can_undo": store.has_history(tx.session, draft.code),
+        "saved_at": draft.saved_at.isoformat() if draft.saved_at else None,
+        "saved_by_me": draft.saved_by == tx.actor.subject,
+        "own_regions": None if own == draft.regions else own,
+        "problems": [],
+    }

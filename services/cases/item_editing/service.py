@@ -1,0 +1,15 @@
+"""The entrypoints of the item editor."""
+
+from __future__ import annotations
+
+from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.item_editing import commands, new_items, queries
+
+
+class ItemEditingEntrypoints(CasesBase):
+    get_new_item_choices = rpc_in_transaction(new_items.get_choices)
+    begin_item_draft = rpc_in_transaction(new_items.begin_draft)
+    get_item_draft = rpc_in_transaction(queries.get_draft)
+    save_item_draft = rpc_in_transaction(commands.save_draft)
+    undo_item_draft = rpc_in_transaction(commands.undo)
+    discard_item_draft = rpc_in_transaction(commands.discard)
