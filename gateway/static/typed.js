@@ -171,6 +171,11 @@
   document.addEventListener("submit", ({ target, submitter }) => {
     sent = submitter?.getAttribute("role") === "link" ? null : forms.get(target);
   });
+  // a script has saved the form without leaving the page (item-editor.js)
+  document.addEventListener("form-saved", ({ target }) => {
+    delete kept[forms.get(target)];
+    save();
+  });
   // the app has found no network (app/pressing.js)
   document.addEventListener("press-unsent", () => { sent = null; });
   window.addEventListener("pagehide", () => {

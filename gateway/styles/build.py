@@ -14,7 +14,17 @@ from gateway.styles.node import node, npm
 HERE = Path(__file__).parent
 MODULES = HERE / "node_modules"
 BUILD = HERE.parent / "static" / "build"
-SHEETS = ("onehall", "confirmation", "filing", "staff-case", "counter", "kiosk", "certificates", "mending")
+SHEETS = (
+    "onehall",
+    "confirmation",
+    "filing",
+    "staff-case",
+    "counter",
+    "kiosk",
+    "certificates",
+    "mending",
+    "item-editor",
+)
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""
 STYLE_SHEET = BUILD / "onehall.css"
 NOTICE = BUILD / "govuk-frontend.LICENSE.txt"

@@ -9,7 +9,9 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 ICONS: Final = (
+    "arrow-down",
     "arrow-right",
+    "arrow-up",
     "bell",
     "camera",
     "certificate",
@@ -18,6 +20,7 @@ ICONS: Final = (
     "coin-yuan",
     "download",
     "eye",
+    "grip-vertical",
     "help-circle",
     "mail",
     "map-pin",
@@ -28,6 +31,7 @@ ICONS: Final = (
     "search",
     "send",
     "star",
+    "trash",
     "upload",
     "user-check",
     "users",

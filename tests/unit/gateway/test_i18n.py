@@ -100,7 +100,7 @@ KEY_PREFIXES = (
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
     "help.", "privacy.", "accessibility.", "staff-guide.",
     "entries.", "checklist.step.", "checklist.setting.",
-    "costs.per-", "staff-case.reason-",
+    "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-", "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
