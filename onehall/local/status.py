@@ -25,6 +25,7 @@ Demo accounts (local runs only), password onehall-demo:
   officer3, officer4   departments medical-insurance, human-resources
   clerk2, officer5     like clerk and officer, but at a hall in Chengdu
   supervisor           for the officers of civil-affairs; is told about overdue cases
+  editor               changes the services of civil-affairs
   operator, auditor    run and check the platform
 """
 

@@ -51,6 +51,7 @@ ACCOUNTS = (
     _account("clerk2", "何丽", "clerk", hall="chengdu-centre"),
     _account("officer5", "罗军", "officer", department="civil-affairs", hall="chengdu-centre"),
     _account("supervisor", "黄慧", "officer", "supervisor", department="civil-affairs"),
+    _account("editor", "刘洋", "officer", "editor", department="civil-affairs"),
 )
 
 PARTICULARS = {

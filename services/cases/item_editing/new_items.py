@@ -10,6 +10,7 @@ from contracts.regions import is_competent
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.lifting import lift
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.item_editing import access, commands, queries, store
 from services.cases.transaction import Transaction
@@ -66,7 +67,7 @@ def _template(tx: Transaction, template: str, own: Source) -> Source:
         return templates.copy(template, own).content
     copier = Copier(tx.catalogue, Named(own["region"]), tx.places.departments)
     department = Named(own["department"], own.get("department_name"))
-    return copier.copies[copier.copy(yaml_loader.shipped().get(template), department, own["code"])]
+    return lift(copier.copies[copier.copy(yaml_loader.shipped().get(template), department, own["code"])])
 
 
 def _copy(tx: Transaction, code: str, own: Source) -> Source:

@@ -7,7 +7,9 @@ from contracts.item_editing import ItemDraft
 from services.cases.catalogue import document_kinds
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.lifting import lift
 from services.cases.item_editing import access, store
+from services.cases.item_editing.problems import problems_of
 from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 
@@ -56,7 +58,7 @@ def published(tx: Transaction, code: str) -> Draft | None:
     session = tx.session
     source = catalogue_store.load_sources(session, [code]).get(code)
     if source is None and store.load_published_versions(session, [code]):
-        source = catalogue_store.load_last_open(session, code)[0]
+        source = lift(catalogue_store.load_last_open(session, code)[0])
     if (source := source or store.load_source_of_service(session, code)) is None:
         return None
     if "regions" in source:
@@ -79,5 +81,5 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "saved_at": draft.saved_at.isoformat() if draft.saved_at else None,
         "saved_by_me": draft.saved_by == tx.actor.subject,
         "own_regions": None if own == draft.regions else own,
-        "problems": [],
+        "problems": problems_of(draft.source) if check else [],
     }
