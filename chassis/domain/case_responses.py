@@ -73,6 +73,15 @@ class CaseDetail(CaseView):
     doubts: NotRequired[list[dict[str, str]]]
 
 
+class FindingDetails(TypedDict):
+    """What a monthly finding says about one of its cases. `officer` is `me`, `colleague` or `nobody`."""
+
+    step_name: dict[str, str] | None
+    days: int
+    officer: str
+    officer_name: str | None
+
+
 class CaseRow(CaseView):
     """A row of a list of cases. Each list adds some of these fields."""
 
@@ -80,6 +89,8 @@ class CaseRow(CaseView):
     assigned_name: NotRequired[str | None]
     # the applicant's finished cases
     result: NotRequired[dict[str, Any] | None]
+    # the cases of a monthly finding
+    finding: NotRequired[FindingDetails]
     # a partner's list
     missing: NotRequired[list[dict[str, Any]]]
     # the worklist of open cases

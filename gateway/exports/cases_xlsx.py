@@ -43,7 +43,8 @@ async def stream(
             await names.add(rows)
             yield [cells(row, names, zone) for row in rows]
 
-    yield await long_workbook([translate(f"case-column.{name}") for name in COLUMNS], parts())
+    headings = [translate(f"case-column.{name}") for name in COLUMNS]
+    yield await long_workbook(headings, parts(), translate("sheet-name.cases"))
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,6 +23,7 @@ SHEETS = (
     "kiosk",
     "certificates",
     "mending",
+    "statistics",
     "item-editor",
 )
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""

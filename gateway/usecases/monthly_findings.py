@@ -8,6 +8,7 @@ be changed.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
@@ -36,7 +37,8 @@ class Change(NamedTuple):
 class Finding:
     """A finding as the page shows it. `kind` names its texts. The texts about it may use everything in `facts`.
 
-    `evidence` is the URL of the cases or texts behind it. It may be empty.
+    `evidence` is the URL of the cases or texts behind it. It may be empty. `filed` counts all filings of the service
+    in the month. `outcomes` says what became of the cases, the most frequent outcome first.
     """
 
     kind: str
@@ -48,6 +50,8 @@ class Finding:
     change: Change | None = None
     changed: Mapping[str, Any] | None = None
     sentences: Sequence[str] = ()
+    filed: int | None = None
+    outcomes: Sequence[tuple[str, int]] = ()
 
     @property
     def subject(self) -> str:
@@ -99,6 +103,8 @@ def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalog
         evidence=f"{listed}?{urlencode({'found': found['found'], **of})}",
         change=_change(str(kind), found, owner_filters if is_own else None),
         changed=found.get("changed"),
+        filed=found.get("filed"),
+        outcomes=Counter(found.get("outcomes")).most_common(),
     )
 
 

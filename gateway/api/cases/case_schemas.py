@@ -328,6 +328,11 @@ class Case(BaseModel):
         default=None,
         description="the name of the colleague or the system, for staff of the same department, if it is known",
     )
+    finding: dict[str, Any] | None = Field(
+        default=None,
+        description="for staff, in the list of a monthly finding: `step_name`, `days`, `officer` (as `assigned`) and"
+        " `officer_name`",
+    )
     named: str | None = Field(
         default=None,
         description="whom or what the application is about, such as the name of the child: parents apply for each of"

@@ -42,6 +42,6 @@ async def get_case_statistics(
     """
     filters = (department, item, since, until, region)
     statistics = await services.by(actor).call(cases.get_case_statistics, *filters)
-    # whoever reads these day after day could identify one person from the difference, so only the page has them
-    shown = {name: value for name, value in statistics.items() if name != "fairness"}
+    # both are for the page. Whoever read `fairness` day after day could identify one person from the difference
+    shown = {name: value for name, value in statistics.items() if name not in ("fairness", "recent_times")}
     return JSONResponse(shown, headers={"Cache-Control": "no-store"})

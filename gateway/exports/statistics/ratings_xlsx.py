@@ -28,7 +28,7 @@ async def to_xlsx(statistics: PublicStatistics, translate: Catalogue) -> bytes:
             _cells(statistics, row, translate, by, statistics.name(kind, row[member], translate))
             for row in counted[kind]
         ]
-    return await workbook(Sheet(headings, rows))
+    return await workbook(Sheet(headings, rows, translate("sheet-name.rating-statistics")))
 
 
 def _cells(statistics: PublicStatistics, row: Mapping[str, Any], translate: Catalogue, by: str, name: str) -> Row:

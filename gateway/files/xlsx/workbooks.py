@@ -45,11 +45,11 @@ _SHORT_SLOTS: Final = asyncio.Semaphore(2)
 
 
 class Sheet(NamedTuple):
-    """A table of a workbook. If there are several, each needs a `name`, which people read on its tab."""
+    """A table of a workbook. People read its `name` on the tab, where Excel allows 31 characters."""
 
     headings: Sequence[str]
     rows: Sequence[Row]
-    name: str = ""
+    name: str
 
 
 async def workbook(*sheets: Sheet) -> bytes:
@@ -62,12 +62,12 @@ async def workbook(*sheets: Sheet) -> bytes:
     return await _build(lines())
 
 
-async def long_workbook(headings: Sequence[str], parts: AsyncIterable[Sequence[Row]]) -> bytes:
+async def long_workbook(headings: Sequence[str], parts: AsyncIterable[Sequence[Row]], name: str) -> bytes:
     """Return a workbook whose rows arrive in parts, so that they are never all in memory. If getting them fails, there
     is no workbook."""
 
     async def lines() -> AsyncIterator[Line]:
-        yield {"name": "", "headings": headings}
+        yield {"name": name, "headings": headings}
         async for rows in parts:
             yield rows
 

@@ -63,7 +63,7 @@ def write(file: IO[bytes], lines: Iterable[Any], folder: str) -> None:
     sheets: list[_Sheet] = []
     for line in lines:
         if isinstance(line, dict):
-            sheets.append(_Sheet(book.add_worksheet(line["name"] or None), formats, line["headings"], bold))
+            sheets.append(_Sheet(book.add_worksheet(line["name"]), formats, line["headings"], bold))
         else:
             for cells in line:
                 sheets[-1].add(cells)

@@ -51,6 +51,7 @@ async def show_findings(
         findings=findings,
         has_description=any(each.change and each.change.text == DESCRIPTION for each in findings),
         finding_text=partial(_finding_text, page.translate),
+        outcomes_text=partial(_outcomes_text, page.translate),
         common_topics=topics,
         fault=error_text,
         previous=add_months(shown, -1),
@@ -76,22 +77,32 @@ async def download_findings(
     shown, translate = found["month"], page.translate
     headings = [translate("mend.title"), translate("mend.why"), translate("mend.unit")]
     headings += [translate.month(each) for each in (shown, add_months(shown, -1), add_months(shown, -MONTHS_PER_YEAR))]
+    headings += [translate("mend.filed-column"), translate("mend.outcomes-column")]
     rows: list[Row] = [
         [
             *(_finding_text(translate, each), _finding_text(translate, each, "-why")),
             translate(f"finding.unit-{each.unit}"),
-            *(each.people, each.month_before, each.year_before),
+            *(each.people, each.month_before, each.year_before, each.filed, _outcomes_text(translate, each) or None),
         ]
         for each in _findings(page, found, topics)
     ]
     disposition = attachment(build_file_name(translate("mend.title"), shown, extension="xlsx"), f"mend-{shown}.xlsx")
     headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
-    return Response(await workbook(Sheet(headings, rows)), media_type=MEDIA_TYPE, headers=headers)
+    content = await workbook(Sheet(headings, rows, translate("mend.title")))
+    return Response(content, media_type=MEDIA_TYPE, headers=headers)
 
 
 def _finding_text(translate: Catalogue, finding: Finding, part: str = "") -> str:
     """Return the text that says what to improve. If `part` is `-why`, return the text with the reason."""
     return translate(f"finding.{finding.kind}{part}", **finding.facts)
+
+
+def _outcomes_text(translate: Catalogue, finding: Finding) -> str:
+    """Return what became of the cases, or nothing if the finding is not about cases."""
+    total = sum(count for _, count in finding.outcomes)
+    listed = " · ".join(translate(f"finding-outcome.{name}", count=count) for name, count in finding.outcomes)
+    key = "mend.outcomes" if total >= finding.people else "mend.outcomes-of-newest"
+    return translate(key, count=total, outcomes=listed) if total else ""
 
 
 def _findings(page: Page, found: dict[str, Any], topics: dict[str, Any] | None) -> list[Finding]:

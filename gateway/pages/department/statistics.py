@@ -1,10 +1,11 @@
-"""Statistics of a department's cases as tables, with bars that show the same."""
+"""Statistics of a department's cases as key figures, a chart and tables."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
+from datetime import datetime
 from functools import partial
-from typing import Annotated, Any, Final
+from typing import Annotated
 from urllib.parse import urlencode
 
 from fastapi import APIRouter, Query
@@ -15,6 +16,7 @@ from gateway.exports.statistics import cases_xlsx
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.cases.case_lists import is_staff
+from gateway.pages.department import statistics_summary
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
@@ -24,8 +26,6 @@ from gateway.web.search_params import SearchText
 router = APIRouter(prefix="/work/statistics")
 
 MINUTE, DAY = 60, 86_400
-BAR: Final = 100
-"""The length of the longest bar in a table. All others are in proportion to it."""
 
 
 @router.get("")
@@ -47,10 +47,15 @@ async def show_statistics(
         }
         stats = await page.call(cases.get_case_statistics, *args, None, None, region or None)
     period_params = {"from": since or stats["from"], "until": until or stats["until"]}
+    now = datetime.fromisoformat(stats["as_of"]).astimezone(page.request.app.state.zone)
+    is_partial = stats["until"] >= f"{now:%Y-%m}"
     return page.render(
         "department/statistics.html",
         422 if errors else 200,
         figures=stats,
+        is_partial=is_partial,
+        key_figures=statistics_summary.key_figures(stats, is_partial=is_partial),
+        chart=statistics_summary.chart(stats["months"]),
         faults=errors,
         period=period_params,
         department=department,
@@ -59,7 +64,6 @@ async def show_statistics(
         region_url=lambda code: _url(department, period_params, code),
         cases_of=partial(_cases_of, stats["region"]) if is_staff(page) else None,
         workbook=_url(department, {name: stats[name] for name in period_params}, region or "", ".xlsx"),
-        bars={name: _bars(stats[name]) for name in ("months", "regions", "channels", "items")},
         percent=_percent,
         lasted=partial(_format_duration, page),
     )
@@ -96,13 +100,6 @@ def _cases_of(region: str | None, **filters: str | None) -> str:
     the reader may be allowed to see more cases than were counted."""
     chosen = {**filters, "region": region}
     return f"/cases?{urlencode({name: value for name, value in chosen.items() if value})}"
-
-
-def _bars(rows: Iterable[Mapping[str, Any]]) -> list[int]:
-    """Return the length of the bar of each row, in proportion to the number of filings."""
-    filed = [row["filed"] for row in rows]
-    largest = max(filed, default=0) or 1
-    return [round(count * BAR / largest) for count in filed]
 
 
 def _format_duration(page: Page, seconds: int | None) -> str:

@@ -142,7 +142,8 @@ async def _read(load_page: Callable[[str | None], Awaitable[Listed]]) -> tuple[l
 async def _file(page: Page, stem: str, rows: list[Row], is_all: bool) -> Response:
     if not is_all:
         rows = [*rows, [page.translate("table.has-more")]]
-    made = await workbook(Sheet([page.translate(f"opinion-column.{name}") for name in COLUMNS[stem]], rows))
+    headings = [page.translate(f"opinion-column.{name}") for name in COLUMNS[stem]]
+    made = await workbook(Sheet(headings, rows, page.translate(f"sheet-name.{stem}")))
     headers = {
         "Content-Disposition": dated_attachment(stem, page.request.app.state.zone, "xlsx"),
         "Cache-Control": "no-store",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date
 from typing import Any, Final
@@ -25,6 +25,7 @@ from services.cases.lists import filters, number_search, partner_case_status, st
 from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope, SearchMatches
 from services.cases.references import store as references
+from services.cases.reports.findings import case_details
 from services.cases.results import number_blind_index, photos
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
@@ -66,22 +67,32 @@ def list_cases(
     rows = store.list_cases(tx.session, scope, list_filters, found, after, size + 1)
     if not rows:
         _require_known_items(tx, list_filters)
-    joint_views = joint.brief_views(tx, rows[:size])
+    view = _row_view(tx, rows[:size], scope, list_filters)
+    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
+    return {"items": listed["items"], "next": listed["next"]}
+
+
+def _row_view(tx: Transaction, rows: list[Case], scope: Scope, list_filters: Filters) -> Callable[[Case], CaseRow]:
+    """Load in bulk what the reader gets with these cases, and return the function that makes the row of one."""
+    joint_views = joint.brief_views(tx, rows)
     is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
-    named = list_named(tx, [case.number for case in rows[:size]]) if "applicant" in scope.columns else {}
+    named = list_named(tx, [case.number for case in rows]) if "applicant" in scope.columns else {}
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
-    photo_states = photos.list_states(tx, rows[:size]) if tx.actor.is_case_system else {}
+    photo_states = photos.list_states(tx, rows) if tx.actor.is_case_system else {}
+    finding = list_filters.found if roles.is_staff(tx.actor) else None
+    details = case_details.list_details(tx, finding, rows) if finding else {}
 
     def view(case: Case) -> CaseRow:
         shown: CaseRow = {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")}
         if case.number in named:
             shown["named"] = named[case.number]
+        if case.number in details:
+            shown["finding"] = details[case.number]
         if case.number in photo_states:
             shown["photo"] = photo_states[case.number]
         return {**shown, **assignable_officers.assigned_view(case, tx.actor, names)} if is_for_staff else shown
 
-    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
-    return {"items": listed["items"], "next": listed["next"]}
+    return view
 
 
 def _require_known_items(tx: Transaction, list_filters: Filters) -> None:

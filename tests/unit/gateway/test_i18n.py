@@ -106,7 +106,8 @@ KEY_PREFIXES = (
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "doubt.", "receipt.handed-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
-    "appointment.kind-", "appointment.its-", "opinion.end-", "finding.",
+    "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
+    "key-figure.", "trend.", "sheet-name.",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
 )  # fmt: skip
@@ -255,6 +256,8 @@ def test_every_code_has_a_translation() -> None:
         *(f"rectification-entry.{entry}" for entry in ("begin", "change", "raise", "lower", "limit", "silence")),
         *(f"rectification-outcome.{outcome}" for outcome in rectifications.ENDS),
         *(f"bursts.{kind}" for kind in burst_detection.KINDS),
+        *(f"sheet-name.{name}" for name in xlsx_exports.COLUMNS),
+        *(f"finding-outcome.{name}" for name in {"open", "approved", "refused", *ENDED} - {"closed"}),
         *(f"finding.{kind}{part}" for kind in FINDINGS for part in ("", "-why")),
         *(f"finding.{part}-{unit}" for part in ("unit", "see") for unit in ("cases", "people", "searches")),
         *(f"rating.held-{state}" for state in (burst_detection.WAITING, burst_detection.REFUSED)),

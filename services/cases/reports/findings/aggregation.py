@@ -104,7 +104,7 @@ def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: S
     if item is None:
         return
     for slow in slow_steps(history, case.department, item.procedure, tx.calendars.of(case.region)):
-        yield finding(SLOW, ".".join(filter(None, (slow.step, slow.awaited, slow.whom))), slow.ended_on, slow.days)
+        yield finding(SLOW, slow.what, slow.ended_on, slow.days)
     for requested in requested_documents(history, files):
         yield finding(DOCUMENT, f"{requested.document}.{requested.why}", requested.on)
 

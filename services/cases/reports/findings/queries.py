@@ -31,8 +31,9 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
 
     `month` is one such as `2026-11`; the default is the last whole month. `found` is the name of a finding for lists of
     cases, which then have the cases that were counted. `days` is the median of a slow step. `changed` compares the
-    cases that were filed before and after the item's last new version. Supervisors get the findings of their
-    department, or of their region if they work at its hall. Raise `NotPermitted` for anybody but supervisors and
+    cases that were filed before and after the item's last new version. `filed` counts all filings of the item in the
+    month, and `outcomes` the finding's cases by their decision, their status or `open`. Supervisors get the findings of
+    their department, or of their region if they work at its hall. Raise `NotPermitted` for anybody but supervisors and
     operators.
     """
     whose = _department(tx.actor, require_text(department, "/department", 64))
@@ -70,6 +71,8 @@ def _view(tx: Transaction, row: Any, month: date) -> dict[str, Any]:
         "item_name": tx.catalogue.name_of(row.item),
         **(of_kind(item, row) if of_kind else {}),
         "count": row.count,
+        "filed": row.filed,
+        "outcomes": row.outcomes or {},
         "month_before": row.month_before,
         "year_before": row.year_before,
         "changed": totals.change_of(row),
@@ -80,7 +83,7 @@ def _slow(item: ServiceItem, row: Any) -> dict[str, Any]:
     step, awaited, *whom = row.what.split(".")
     return {
         "step": step,
-        "step_name": _name(item, "steps", step),
+        "step_name": name_in(item, "steps", step),
         "awaited": awaited,
         "whom": whom[0] if whom else None,
         "days": percentile({int(days): count for days, count in row.days.items()}, 50),
@@ -90,9 +93,9 @@ def _slow(item: ServiceItem, row: Any) -> dict[str, Any]:
 
 def _document(item: ServiceItem, row: Any) -> dict[str, Any]:
     document, why = row.what.split(".")
-    return {"document": document, "document_name": _name(item, "documents", document), "why": why}
+    return {"document": document, "document_name": name_in(item, "documents", document), "why": why}
 
 
-def _name(item: ServiceItem, part: str, code: str) -> dict[str, str]:
+def name_in(item: ServiceItem, part: str, code: str) -> dict[str, str]:
     named = (each["name"] for each in item.description.get(part, ()) if each["code"] == code)
     return next(named, {"zh-Hans": code})

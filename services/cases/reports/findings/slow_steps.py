@@ -66,6 +66,11 @@ class SlowStep(NamedTuple):
     days: int
     ended_on: date
 
+    @property
+    def what(self) -> str:
+        """The last part of the finding's key."""
+        return ".".join(filter(None, (self.step, self.awaited, self.whom)))
+
 
 @dataclass(slots=True)
 class _Replay:

@@ -68,7 +68,7 @@ _OLDER = text("SELECT number FROM cases WHERE number < :older ORDER BY number DE
 _CASES = text(f"SELECT {', '.join(Counted._fields)} FROM cases WHERE number = ANY (CAST(:numbers AS text[]))")  # noqa: S608
 _HISTORY = text(
     """
-    SELECT number, sequence, at, event, details FROM case_history
+    SELECT number, sequence, at, event, details, actor, actor_subject FROM case_history
     WHERE number = ANY (CAST(:numbers AS text[])) ORDER BY number, sequence
     """
 )

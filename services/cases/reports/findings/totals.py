@@ -10,6 +10,7 @@ from sqlalchemy import Row, text
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging.event_history import after
+from services.cases.workflow.states import OPEN
 
 MIN_CASES: Final = 10
 """The least number of cases that a finding must have."""
@@ -19,6 +20,8 @@ LARGEST_OF_KIND: Final = 3
 findings about counters would otherwise fill the list, although the page names only one of them."""
 MONTHS_COMPARED: Final = 12
 """A new version of an item is compared with the one before for this time."""
+MAX_OUTCOMES: Final = 500
+"""Outcomes are read from the cases themselves, so only from this many of a finding, the newest."""
 
 # `newest` has the last new version of each item, and `counted` the cases that have ended, before and after it. Without
 # `MATERIALIZED`, PostgreSQL reads the totals of a whole year again for each finding
@@ -44,8 +47,23 @@ _FINDINGS: Final = """
         SELECT item, kind, what, version >= newest AS is_after, sum(count)::integer AS count
         FROM finding_figures JOIN newest USING (item)
         WHERE published_at >= :since AND has_ended AND month BETWEEN :year_before AND :month{scope} GROUP BY 1, 2, 3, 4
+    ), filings AS MATERIALIZED (
+        SELECT item, (sum(count) FILTER (WHERE kind IN ('filed', 'counter')))::integer AS filed,
+            array_agg(DISTINCT department) AS departments
+        FROM finding_figures WHERE month = :month AND item IN (SELECT item FROM found){scope} GROUP BY item
     )
-    SELECT found.*, newest.published_at, shares.* FROM found LEFT JOIN newest USING (item) CROSS JOIN LATERAL (
+    SELECT found.*, newest.published_at, shares.*, coalesce(filings.filed, 0) AS filed, (
+        SELECT jsonb_object_agg(outcome, count) FROM (
+            SELECT CASE WHEN status = ANY (CAST(:open AS text[])) THEN 'open' ELSE coalesce(decision, status) END
+                AS outcome, count(*)
+            FROM cases WHERE number = ANY (ARRAY(
+                SELECT number FROM findings WHERE department = ANY (filings.departments) AND month = :month{scope}
+                AND kind <> 'filed' AND (kind, item, what) = (found.kind, found.item, found.what)
+                ORDER BY number DESC LIMIT :max_outcomes
+            )) GROUP BY 1
+        ) AS by_outcome
+    ) AS outcomes
+    FROM found JOIN filings USING (item) LEFT JOIN newest USING (item) CROSS JOIN LATERAL (
         SELECT sum(count) FILTER (WHERE is_found AND NOT is_after) AS found_before,
             sum(count) FILTER (WHERE is_filing AND NOT is_after) AS filed_before,
             sum(count) FILTER (WHERE is_found AND is_after) AS found_after,
@@ -90,6 +108,8 @@ def load_findings(session: Session, scope: Scope, month: date) -> list[Row[Any]]
         "smallest": MIN_CASES,
         "most": MAX_FINDINGS,
         "largest": LARGEST_OF_KIND,
+        "open": list(OPEN),
+        "max_outcomes": MAX_OUTCOMES,
         **scope._asdict(),
     }
     before = {name: _NUMBER.format(month=name, scope=scope.condition) for name in ("month_before", "year_before")}

@@ -61,6 +61,10 @@ def get_statistics(
         "now": _now(store.load_open(tx.session, values)),
         "total": counts_of(by_item) | times_of(decisions),
         "months": [{"month": f"{month:%Y-%m}", **counts} for month, counts in _grouped(rows, "month", begin, end)],
+        "recent_times": {
+            f"{month:%Y-%m}": times_of([row for row in decisions if row.month == month])
+            for month in {row.month for row in decisions} - {None}
+        },
         "regions": [
             {"region": code, "region_name": tx.places.name_of(code), **counts}
             for code, counts in _grouped(rows, "region")

@@ -222,8 +222,8 @@ _EVENTS: Final = """
     GROUP BY GROUPING SETS ((event, month), (event, region), (event, channel), (event, item))
 """
 _DECISIONS: Final = """
-    SELECT item, days, kept, sum(count) AS count
-    FROM decision_figures WHERE month BETWEEN :since AND :until{of} GROUP BY item, days, kept
+    SELECT item, days, kept, CASE WHEN month + interval '1 month' >= :until THEN month END AS month, sum(count) AS count
+    FROM decision_figures WHERE month BETWEEN :since AND :until{of} GROUP BY 1, 2, 3, 4
 """
 _OPEN: Final = "SELECT status, due, sum(count) AS count FROM open_figures WHERE true{of} GROUP BY status, due"
 _OF: Final = {
@@ -244,7 +244,8 @@ def load_events(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
 
 
 def load_decisions(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
-    """Load the number of decisions for each duration in `days` and each value of `kept`.
+    """Load the number of decisions for each duration in `days` and each value of `kept`. Only the last two months
+    are kept apart; `month` is None for all others.
 
     `values` limit the period, the department, the item and the area, as for `load_events`.
     """

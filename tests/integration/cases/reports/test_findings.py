@@ -148,6 +148,8 @@ def test_a_step_that_takes_longer_than_its_days_is_named_with_its_median(office)
         "days": 9,
         "allowed_days": 7,
         "count": 10,
+        "filed": 12,
+        "outcomes": {"approved": 10},
         "month_before": None,
         "year_before": None,
         "changed": None,
@@ -192,6 +194,33 @@ def test_counter_findings_leave_room_for_other_findings(office):
 def ask(office, number, at, *documents, reason=None, **more):
     missing = [{"document": code} | ({"reason": reason} if reason else {}) for code in documents]
     office.act(number, "request_correction", at, note="please", details={"missing": missing, **more})
+
+
+def test_outcomes_are_those_of_today_and_of_the_newest_cases(office, monkeypatch):
+    numbers = [office.file(channel="hall") for _ in range(10)]
+    office.count()
+    office.decide(numbers[0], MONDAY, 1, "refuse")
+    office.decide(numbers[-1], MONDAY, 1)
+    assert office.findings()[0]["outcomes"] == {"open": 8, "refused": 1, "approved": 1}
+    monkeypatch.setattr(totals, "MAX_OUTCOMES", 2)
+    assert office.findings()[0]["outcomes"] == {"open": 1, "approved": 1}
+
+
+def test_the_list_of_a_finding_has_step_days_and_officer(office):
+    office.decide(office.file(), MONDAY, 9)
+    ask(office, office.file(), MONDAY, "photo")
+    office.count()
+
+    def details(key, subject, name):
+        tx = transaction(office.session, replace(office.supervisor, subject=subject), now=MONDAY + 20 * DAY)
+        [row] = lists.list_cases(tx, None, 20, {"found": f"2026-03.{key}"}, name)["items"]
+        return row["finding"]
+
+    steps = {step["code"]: step["name"] for step in SHIPPED.get(ITEM).description["steps"]}
+    slow = details(f"slow.{ITEM}.decide.staff", "sue", "苏敏")
+    assert slow == {"step_name": steps["decide"], "days": 9, "officer": "me", "officer_name": None}
+    missing = details(f"document.{ITEM}.photo.missing", "tom", "童强")
+    assert (missing["days"], missing["officer"], missing["officer_name"]) == (20, "colleague", "苏敏")
 
 
 def a_bit_of_everything(office):

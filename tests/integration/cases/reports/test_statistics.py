@@ -44,6 +44,7 @@ def test_what_happened_is_counted_by_month_item_and_channel(office):
     assert (stats["total"]["median_days"], stats["total"]["within_promised"]) == (4, 1)
     assert len(stats["months"]) == 12
     assert stats["months"][-1]["filed"] == 4
+    assert {month: times["median_days"] for month, times in stats["recent_times"].items()} == {stats["until"]: 4}
     assert [(each["channel"], each["filed"]) for each in stats["channels"]] == [("app", 4)]
     assert [(each["item"], each["filed"]) for each in stats["items"]] == [("elderly-card", 4)]
     assert stats["now"]["open"] == stats["now"]["status"]["submitted"] == 3

@@ -29,7 +29,7 @@ VALUES: list[Cell] = [0, 1234567, -3, 2.5, date(2026, 11, 2), NOON, Share(0.123)
 
 
 def made(headings: list[str], *rows: Row) -> bytes:
-    return asyncio.run(workbook(Sheet(headings, rows)))
+    return asyncio.run(workbook(Sheet(headings, rows, "Rows")))
 
 
 def require_cells(sheet: Worksheet) -> None:
@@ -103,7 +103,7 @@ def test_failing_row_source_aborts_the_export_and_its_process(monkeypatch: pytes
 
     monkeypatch.setattr(asyncio, "create_subprocess_exec", noted)
     with pytest.raises(ServiceUnavailable):
-        asyncio.run(long_workbook(["number"], parts()))
+        asyncio.run(long_workbook(["number"], parts(), "Rows"))
     assert started[0].returncode is not None, "its process still runs"
 
 
@@ -124,11 +124,11 @@ def test_a_short_workbook_does_not_wait_for_long_ones() -> None:
         await more.wait()
 
     async def run() -> None:
-        long_ones = [asyncio.create_task(long_workbook(["n"], parts())) for _ in range(2)]
+        long_ones = [asyncio.create_task(long_workbook(["n"], parts(), "Rows")) for _ in range(2)]
         for _ in long_ones:
             await begun.acquire()
-        third = asyncio.create_task(long_workbook(["n"], parts()))
-        assert opened(await asyncio.wait_for(workbook(Sheet(["n"], [["1"]])), 60)).max_row == 2
+        third = asyncio.create_task(long_workbook(["n"], parts(), "Rows"))
+        assert opened(await asyncio.wait_for(workbook(Sheet(["n"], [["1"]], "Rows")), 60)).max_row == 2
         assert begun.locked(), "the third long workbook has begun, too"
         more.set()
         assert [opened(made).max_row for made in await asyncio.gather(*long_ones, third)] == [3_001] * 3
@@ -147,7 +147,7 @@ def test_a_cancelled_export_leaves_no_file(tmp_path: Path, monkeypatch: pytest.M
                 if any(file.is_file() and file.stat().st_size for file in tmp_path.rglob("*")):
                     export.cancel()
 
-        export = asyncio.create_task(long_workbook(["name"], parts()))
+        export = asyncio.create_task(long_workbook(["name"], parts(), "Rows"))
         await export
 
     with pytest.raises(asyncio.CancelledError):

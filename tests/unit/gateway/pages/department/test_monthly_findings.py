@@ -35,6 +35,8 @@ DOCUMENT = ITEM | {
     "document_name": PHOTO,
     "why": "not-accepted",
     "count": 14,
+    "filed": 60,
+    "outcomes": {"open": 1, "withdrawn": 13},
     "month_before": 0,
     "year_before": 2,
     "changed": {"on": "2026-11-05", "before": 0.031, "after": 0.124},
@@ -127,6 +129,14 @@ def test_unscanned_document_suggests_scanning_instead_of_changing_the_guide() ->
     assert "/items/residence-permit" not in page
 
 
+def test_a_finding_says_of_how_many_and_what_became_of_the_cases() -> None:
+    many = SLOW | {"count": 900, "outcomes": {"approved": 500}}
+    page = opened(FOUND | {"findings": [many, DOCUMENT]})[1].get("/work/mend").text
+    assert "当月共申报 60 件" in page
+    assert "这 14 件的结果：申请人撤回 13 件 · 仍在办理 1 件" in page
+    assert "最近 500 件的结果：准予 500 件" in page
+
+
 def test_missing_comparisons_are_omitted_but_zero_is_shown() -> None:
     page = opened()[1].get("/work/mend").text
     assert page.count("2026年10月：") == 2
@@ -204,14 +214,16 @@ def test_who_may_not_see_the_findings_gets_403() -> None:
 def test_the_workbook_has_all_findings() -> None:
     response = opened()[1].get("/work/mend.xlsx?month=2026-11")
     first, *rows = workbooks.opened(response.content).iter_rows(values_only=True)
-    assert first[2:] == ("单位", "2026年11月", "2026年10月", "2025年11月")
-    assert [row[3:] for row in rows] == [
+    assert first[2:6] == ("单位", "2026年11月", "2026年10月", "2025年11月")
+    assert [row[3:6] for row in rows] == [
         (31, 12, None),
         (14, 0, 2),
         (12, None, None),
         (11, None, None),
         (10, None, None),
     ]
+    assert rows[1][6:] == (60, "这 14 件的结果：申请人撤回 13 件 · 仍在办理 1 件")
+    assert workbooks.opened(response.content).title == "改进重点"
     assert rows[0][0] == "加快“审核居住情况”"
     assert opened(topics=ServiceUnavailable("rating"))[1].get("/work/mend.xlsx").status_code == 503
 

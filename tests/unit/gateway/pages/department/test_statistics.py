@@ -1,6 +1,7 @@
-"""Case statistics at the gateway: they take one RPC, and the tables contain everything that the bars show."""
+"""Case statistics at the gateway: they take one RPC, and the tables contain everything that the chart shows."""
 
 import io
+import re
 from typing import Any
 
 import pytest
@@ -9,7 +10,7 @@ from openpyxl import load_workbook
 from contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
-from tests.support.gateway.statistics import COUNTS, STATISTICS
+from tests.support.gateway.statistics import COUNTS, STATISTICS, TIMES
 
 SHARES = {"corrected": {"share": 0.39, "bound": None}, "refused": {"share": 0.1, "bound": "at_most"}}
 GROUP = {"trait": "age", "value": "from-60", "decided": 410, **SHARES, "at_counter": None, "days": 6}
@@ -25,15 +26,40 @@ def test_api_makes_one_rpc() -> None:
     assert rpc.of("cases.get_case_statistics") == [(None, "x", "2026-01", None, None)]
 
 
-def test_tables_contain_what_the_bars_show() -> None:
+def test_tables_contain_what_the_chart_shows() -> None:
     rpc, gateway = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
     page = gateway.get("/work/statistics?from=2025-12").text
     assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, None)]
     assert "97.5 %" in page
     assert page.count("<caption") == 4
     assert "2 小时" in page
-    assert page.count('class="oh-bar"') == page.count('aria-hidden="true" focusable="false"><rect') == 4
+    assert '<svg role="img" aria-label="2026年11月, 申报 7, 办结 14">' in page
     assert 'href="/cases?handler=civil-affairs&amp;status=open&amp;due=overdue"' in page
+
+
+def page_of(**changes: Any) -> str:
+    responses = {"cases.get_case_statistics": STATISTICS | changes}
+    return signed_in(responses, roles=["officer"], department="civil-affairs")[1].get("/work/statistics").text
+
+
+def test_key_figures_compare_with_the_month_before_but_counts_only_when_the_month_is_over() -> None:
+    times = {"2026-10": TIMES | {"within_promised": 1, "median_days": 5}, "2026-11": TIMES}
+    trends = re.compile(r'上月 ([^<]*) <span class="oh-trend(?: oh-trend--)?(\w*)">(.)')
+    page = page_of(recent_times=times)
+    assert re.findall(r'oh-key-figures__value">(.*?)<', page) == ["7", "7", "97.5 %", "3"]
+    assert trends.findall(page) == [("100.0 %", "worse", "↓"), ("5", "better", "↓")]
+    assert trends.findall(page_of(recent_times=times, as_of="2026-11-30T16:00:00Z"))[0] == ("0", "", "↑")
+
+
+def test_rows_and_columns_of_zeros_are_left_out() -> None:
+    zeros = dict.fromkeys(COUNTS, 0)
+    empty = {"month": "2026-09", **zeros}
+    page = page_of(months=[empty, *STATISTICS["months"]], total=COUNTS | TIMES | {"lapsed": 0})
+    assert ">2026年9月<" not in page
+    assert "逾期终止" not in page
+    page = page_of(months=[empty], total=zeros | {"decided": 0}, items=[], channels=[])
+    assert "这段时间没有办件。" in page
+    assert "oh-chart" not in page
 
 
 def test_drill_down_links_filter_to_the_counted_cases() -> None:
@@ -109,7 +135,7 @@ def test_the_tables_are_also_a_workbook() -> None:
     headings, total, *rows = cases.iter_rows(values_only=True)
     assert (headings[2], total[0]) == ("Submitted", "Total")
     assert total[2:] == (*[7] * 8, 7, 0.975, 1, 3, 9)
-    assert [row[2] for row in rows] == [7, 0, 7, 7], "two months, a service and a channel"
+    assert [row[2] for row in rows] == [0, 7, 7, 7], "two months, a service and a channel"
     assert rows[0][-5:] == (None,) * 5
     assert documents.title == "Requests for documents"
     assert list(documents.iter_rows(min_row=2, values_only=True)) == [
