@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Any, Final
 
 from contracts.questions import Form, Question
@@ -34,6 +35,13 @@ _DERIVED: Final = ("level", "department_name", "provisional_acceptance", "commit
 def lift(description: Mapping[str, Any]) -> Source:
     """Return the source of a valid description. A part that has no short form keeps its long one."""
     long = {key: value for key, value in description.items() if key not in ("version", WITHDRAWN)}
+    return dict(json.loads(_lift_json(json.dumps(long))))
+
+
+@lru_cache(maxsize=16)
+def _lift_json(description: str) -> str:
+    """Each page lifts its item again until that has a draft. With JSON, callers share nothing that they may modify."""
+    long = json.loads(description)
     original = long | {"version": 1, "online": "form" in long}
     source = {key: value for key, value in long.items() if key != "situations" or "form" not in long}
     for shorten in (_form, _documents, _steps, _result, _faq):
@@ -46,9 +54,7 @@ def lift(description: Mapping[str, Any]) -> Source:
         candidate = {name: each for name, each in (source | {key: value}).items() if each is not None}
         source = candidate if _compile(candidate, original) == compiled else source
     lifted = record_spelling(compiled, original)
-    # the copy shares nothing with the catalogue's descriptions, which nobody may modify
-    copy: Source = json.loads(json.dumps(_short_texts(source) | ({"lifted": lifted} if lifted else {})))
-    return copy
+    return json.dumps(_short_texts(source) | ({"lifted": lifted} if lifted else {}))
 
 
 def lift_questions(description: Mapping[str, Any]) -> dict[str, Any]:
