@@ -106,6 +106,8 @@ from gateway.pages.filing import (
 )
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
+from gateway.pages.item_editor import documents as item_documents
+from gateway.pages.item_editor import questions as item_questions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
 from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
@@ -265,6 +267,8 @@ for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uplo
 for page_router in CITY:
     _add(page_router)
 _add(item_opening.router)
+_add(item_questions.router)
+_add(item_documents.router)
 _add(standard_texts.router)
 _add(case_systems.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):

@@ -16,7 +16,6 @@ from contracts.errors import InvalidInput, NotPermitted, TextChanged
 from contracts.item_editing import ItemDraft
 from gateway.pages.item_editor.binding import BoundForm, Outcome
 from gateway.pages.item_editor.fields import Card, Editing, Refused, chinese
-from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -35,10 +34,11 @@ _PREVIEWS: Final = {"questions": "form", "parts": "form"}
 def router_of(tab: str, cards: Cards) -> APIRouter:
     router = APIRouter()
     path = f"/department/items/{{code:code}}/{tab}"
+    with_papers = tab in ("service", "documents")
 
     @router.get(path, name=f"show_item_{tab}")
     async def show(page: ThisPage, code: str) -> Response:
-        draft = await page.call_as_oneself(cases.get_item_draft, code)
+        draft = await page.call_as_oneself(cases.get_item_draft, code, with_papers=with_papers)
         return _EditorPage(page, tab, cards, draft).render()
 
     @router.post(path, name=f"change_item_{tab}")
@@ -46,7 +46,7 @@ def router_of(tab: str, cards: Cards) -> APIRouter:
         posted = await page.form()
 
         async def attempt() -> Response:
-            draft = await page.call_as_oneself(cases.get_item_draft, code, check=False)
+            draft = await page.call_as_oneself(cases.get_item_draft, code, check=False, with_papers=with_papers)
             return await _EditorPage(page, tab, cards, draft).change(posted)
 
         # a colleague may save between this read and this write
@@ -60,12 +60,14 @@ def router_of(tab: str, cards: Cards) -> APIRouter:
 def context(page: Page, draft: ItemDraft, tab: str) -> dict[str, Any]:
     """Return the values of `item_editor/frame.html`."""
     is_bundle = "parts" in draft["source"] or tab == "parts"
-    names = ("service", "parts") if is_bundle else ("service", "questions", "documents", "procedure")
+    own = ("questions",) if "asks" in draft["source"] else ()
+    names = ("service", "parts", *own) if is_bundle else ("service", "questions", "documents", "procedure")
     errors = [_tab_of(each["keys"], names) for each in draft["problems"] if not each["is_warning"]]
     return {
         "draft": draft,
         "code": draft["code"],
         "item_name": chinese(draft["source"].get("name")) or page.translate("editor.unnamed"),
+        "is_in_review": draft["status"] in ("submitted", "approved"),
         "tab": tab,
         "tabs": {name: errors.count(name) for name in names},
         "preview": _PREVIEWS.get(tab, "service"),
@@ -105,10 +107,8 @@ class _EditorPage:
         try:
             await self._save(editing, pressed)
         except (InvalidInput, NotPermitted) as error:
-            is_invalid = isinstance(error, InvalidInput)
-            outcome.notice = (
-                describe_error(error.args[0][0], editing.t) if is_invalid else editing.t("editor.not-yours")
-            )
+            rule = error.faults[0]["rule"] if isinstance(error, InvalidInput) else ""
+            outcome.notice = editing.t.word("item-refused", rule) if rule else editing.t("editor.not-yours")
             outcome.typed |= {name: [str(each) for each in posted.getlist(name)] for name in outcome.written}
             return self.render()
         outcome.typed.pop(pressed, None)
@@ -124,12 +124,12 @@ class _EditorPage:
         # unlike dictionaries, their JSON differs if only the order has changed
         is_changed = json.dumps(editing.source) != json.dumps(self.draft["source"])
         if pressed == "undo" and not is_changed:
-            self.draft = await call(cases.undo_item_draft, code, revision)
+            self.draft |= await call(cases.undo_item_draft, code, revision)
         elif is_changed and pressed != "undo":
             step = self.outcome.written[0] if len(self.outcome.written) == 1 and not pressed else ""
-            self.draft = await call(cases.save_item_draft, code, editing.source, revision, step)
+            self.draft |= await call(cases.save_item_draft, code, editing.source, revision, step)
         elif pressed != "submit":
-            self.draft = await call(cases.get_item_draft, code)
+            self.draft |= await call(cases.get_item_draft, code)
 
     def render(self) -> Response:
         editing = Editing(self.draft, self.page.translate, self.opened)

@@ -11,8 +11,7 @@ import re
 from decimal import Decimal
 from typing import Any, Final
 
-from chassis.domain import department_codes
-from services.cases.catalogue import material_names
+from chassis.domain import department_codes, material_names
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.source.patches import merge_patch, restore_spelling
 from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults

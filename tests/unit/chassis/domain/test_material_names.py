@@ -1,6 +1,6 @@
 """Forms and the applicant's own ID card are recognised by their names."""
 
-from services.cases.catalogue.material_names import is_form, is_own_id
+from chassis.domain.material_names import is_form, is_own_id
 
 
 def test_forms_are_told_from_other_materials():

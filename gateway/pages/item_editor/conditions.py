@@ -1,0 +1,108 @@
+"""The "only if" of a question, a section or a document: in words, and as fields."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from functools import partial
+from typing import Any, Final
+
+from contracts.questions import situations
+from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+
+Questions = dict[str, dict[str, Any]]
+
+OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
+NUMBERS: Final = ("number", "amount", "decimal", *OPERATIONS)
+
+
+def kind_of(question: Mapping[str, Any]) -> str:
+    """Return the kind that editors choose. It also stands for the keys that imply one."""
+    if "choices" in question:
+        return "several" if question.get("several") else "choice"
+    return next((key for key in ("rows", "list", *OPERATIONS) if key in question), str(question.get("kind", "text")))
+
+
+def questions_at(e: Editing, path: Path) -> Questions:
+    written = e.get(path, {}).items()
+    return {code: {"title": each} if isinstance(each, str) else each for code, each in written if code != "if"}
+
+
+def leading_questions(e: Editing) -> Questions:
+    """Return what is asked before the first section, and can be tested."""
+    found: Questions = {}
+    if choices := {each["code"]: each["name"] for each in e.get(("situations",), ())}:
+        found[situations.QUESTION] = {"title": situations.TITLE, "choices": choices}
+    if "birth_date" in (e.get(("applicant",)) or ()):
+        found["birth_date"] = {"title": e.t("editor.known-birth-date"), "kind": "date"}
+    return found
+
+
+def all_questions(e: Editing) -> Questions:
+    sections = (questions_at(e, ("asks", title)) for title in e.get(("asks",), ()))
+    return leading_questions(e) | {code: each for section in sections for code, each in section.items()}
+
+
+def choices_of(question: Mapping[str, Any]) -> dict[str, Any]:
+    choices = question.get("choices", {})
+    return {each: each for each in choices} if isinstance(choices, list) else dict(choices)
+
+
+def in_words(e: Editing, path: Path, earlier: Questions) -> str:
+    tests = []
+    for code, test in e.get((*path, "if"), {}).items():
+        if isinstance(test, dict):
+            words = " ".join(f"{sign} {test[end]}" for end, sign in (("from", "≥"), ("to", "≤")) if end in test)
+        else:
+            answers = _answers(e, earlier.get(code, {}))
+            words = "= " + " / ".join(answers.get(each, str(each)) for each in _listed(test))
+        tests.append(f"{_title(e, code, earlier)} {words}")
+    return e.t("editor.only-if", tests=e.t("editor.and").join(tests)) if tests else ""
+
+
+def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[Field]:
+    """Yield the fields of each test, and a list from which one more is chosen together with its first answer."""
+    at = (*path, "if")
+    tests = e.get(at, {})
+    for code, test in tests.items():
+        title, own = _title(e, code, earlier), (*at, code)
+        if not isinstance(test, dict):
+            answers = _answers(e, earlier.get(code, {}))
+            yield Field(own, e.t("editor.if-one-of", title=title), "checks", options=answers, value=_listed(test))
+            continue
+        tick = {"on": e.t("editor.if-applies")}
+        yield Field(own, e.t("editor.if-within", title=title), "checks", options=tick, value=tick)
+        kind: Kind = "number" if kind_of(earlier.get(code, {})) in NUMBERS else "date"
+        if code in earlier:
+            yield Field((*own, "from"), e.t("editor.if-from"), kind)
+            yield Field((*own, "to"), e.t("editor.if-to"), kind)
+    options = {"": "" if tests else e.t("editor.always")}
+    for code in (each for each in earlier if each not in tests):
+        title = _title(e, code, earlier)
+        options |= {
+            json.dumps({code: value}): f"{title} = {text}" for value, text in _answers(e, earlier[code]).items()
+        }
+        if kind_of(earlier[code]) in (*NUMBERS, "date"):
+            options[json.dumps({code: {}})] = f"{title} ≥ ≤ …"
+    yield Field(
+        at, e.t("editor.if-also") if tests else label, "select", options=options, value="", write=partial(_add, e, at)
+    )
+
+
+def _add(e: Editing, path: Path, test: str) -> None:
+    e.put(path, e.get(path, {}) | json.loads(test))
+
+
+def _answers(e: Editing, question: Mapping[str, Any]) -> dict[Any, str]:
+    if kind_of(question) == "yes-no":
+        return {True: e.t("editor.yes"), False: e.t("editor.no")}
+    other = {"other" if isinstance(question.get("choices"), dict) else "其他": "其他"} if question.get("other") else {}
+    return {code: chinese(label) for code, label in choices_of(question).items()} | other
+
+
+def _title(e: Editing, code: str, earlier: Questions) -> str:
+    return chinese((earlier.get(code) or all_questions(e).get(code, {})).get("title")) or code
+
+
+def _listed(test: Any) -> list[Any]:
+    return test if isinstance(test, list) else [test]

@@ -1,0 +1,123 @@
+"""The editor's page "documents": what applicants hand in, when, and what proves it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
+
+from chassis.domain import material_names
+from gateway.pages.item_editor import conditions, frame, paste
+from gateway.pages.item_editor.conditions import Questions
+from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+
+_HOLDERS: Final = ("applicant", "department", "platform")
+_TYPES: Final = {"pdf": "PDF", "jpeg": "JPEG", "png": "PNG", "docx": "Word", "ofd": "OFD"}
+
+
+def cards(e: Editing) -> list[Card]:
+    t, documents = e.t, e.get(("documents",)) or {}
+    card = Card("documents", t("editor.tab-documents"), ("documents",))
+    if isinstance(documents, list):
+        card.kept = {"documents": documents}
+        return [card]
+    questions = conditions.all_questions(e)
+    card.cards = [_document(e, code, questions) for code in documents]
+    card.actions = [
+        Action(
+            "paste",
+            t("editor.add"),
+            partial(_paste, e),
+            t("editor.paste-documents"),
+            t("editor.paste-documents-example"),
+        )
+    ]
+    links = [] if e.draft["is_new"] else [(f"/department/items/{e.draft['code']}/forms", t("editor.blanks-link"))]
+    return [card, Card("blanks", t("editor.blanks"), hint=t("editor.blanks-hint"), links=links)]
+
+
+def _document(e: Editing, code: str, questions: Questions) -> Card:
+    t, path = e.t, ("documents", code)
+    rows = questions.get(e.get((*path, "for_each")), {})
+    questions = questions | {name: each for name, each in rows.get("rows", {}).items() if isinstance(each, dict)}
+    holder = e.get((*path, "source"), "applicant")
+    tags = [
+        t("editor.document-optional") if e.get((*path, "optional")) else "",
+        t.word("editor.label-holder", holder) if holder != "applicant" else "",
+        t("editor.for-each", rows=chinese(rows.get("title"))) if rows else "",
+        conditions.in_words(e, path, questions),
+    ]
+    card = e.entry(f"document-{code}", chinese(e.get((*path, "name"))), path, tags=tags)
+    if e.is_open(card.id):
+        card.fields = list(_fields(e, path, questions))
+        card.kept = e.rest(path, {str(each.path[2]) for each in card.fields})
+    return card
+
+
+def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
+    t, name = e.t, chinese(e.get((*path, "name")))
+    yield Field((*path, "name"), t("editor.document-name"))
+    yield from conditions.fields(e, path, questions, t("editor.needed-when"))
+    yield Field((*path, "optional"), t("editor.document-optional"), "flag")
+    holders = {each: t.word("editor.label-holder", each) for each in _HOLDERS}
+    yield Field((*path, "source"), t("editor.holder"), "select", options=holders, default="applicant")
+    groups = {
+        code: t("editor.for-each", rows=chinese(each.get("title")))
+        for code, each in questions.items()
+        if "rows" in each
+    }
+    yield Field(
+        (*path, "for_each"), t("editor.copies"), "select", options={"": t("editor.once")} | groups, is_rare=not groups
+    )
+    yield from _proofs(e, (*path, "proofs"))
+    yield Field((*path, "hint"), t("editor.hint"))
+    rare = partial(Field, is_rare=True)
+    yield rare((*path, "may_follow"), t("editor.may-follow"), "flag")
+    yield rare((*path, "may_be_declared"), t("editor.may-be-declared"), "flag")
+    yield rare((*path, "is_form"), t("editor.is-form"), "flag", default=material_names.is_form(name))
+    yield rare(
+        (*path, "is_own_id"),
+        t("editor.is-own-id"),
+        "flag",
+        default=material_names.is_own_id(name) and not e.get((*path, "for_each")),
+    )
+    moments = {"filing": t("editor.at-filing"), "acceptance": t("editor.at-acceptance")}
+    yield rare((*path, "needed"), t("editor.needed-by"), "select", options=moments, default="filing")
+    yield rare((*path, "electronic"), t("editor.electronic"), "flag", default=True)
+    yield rare((*path, "accept"), t("editor.accept"), "checks", options=_TYPES, default=["pdf", "jpeg", "png"])
+    yield rare((*path, "files"), t("editor.files"), "number")
+    yield rare((*path, "megabytes"), t("editor.megabytes"), "number")
+
+
+def _proofs(e: Editing, path: Path) -> Iterator[Field]:
+    own = {code: each["name"] for code, each in e.get(("papers",), {}).items()}
+    names = {code: chinese(name) for code, name in (e.draft.get("papers", {}) | own).items()}
+    chosen = {code: names.get(code, code) for code in e.get(path, ())}
+    if chosen:
+        yield Field(path, e.t("editor.proofs"), "checks", options=chosen)
+    others = {"": "" if chosen else e.t("editor.proof-itself")} | {
+        code: names[code] for code in names if code not in chosen
+    }
+    label = e.t("editor.proof-also" if chosen else "editor.proofs")
+    yield Field(
+        path, label, "select", options=others, value="", write=lambda code: e.put(path, [*chosen, code]), name="proof"
+    )
+
+
+def _paste(e: Editing, text: str) -> str:
+    lines = paste.lines_of(text)
+    if not lines:
+        raise Refused(e.t("editor.paste-nothing"))
+    documents = e.get(("documents",)) or {}
+    for line in lines:
+        rest, is_optional = paste.without_note(paste.without_note(line, "必要")[0], "选交|可不交|非必要|选填")
+        name, _, hint = rest.partition("\t")
+        # one service's 申请表 is not another's, so a bundle must ask for both
+        code = e.new_code("m-") if material_names.is_form(name) else paste.code_of("m-", name, documents)
+        given = {"name": name, "hint": " ".join(hint.split()), "optional": is_optional}
+        documents[code] = {key: value for key, value in given.items() if value}
+    e.put(("documents",), documents)
+    return f"document-{code}" if len(lines) == 1 else ""
+
+
+router = frame.router_of("documents", cards)

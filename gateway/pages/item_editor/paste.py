@@ -1,0 +1,115 @@
+"""Reads lists that were copied from Word or Excel, one entry a line, and guesses what kind each question is."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Sequence
+from difflib import SequenceMatcher
+from typing import Any, Final
+
+from contracts.item_editing import new_code
+from gateway.pages.item_editor.fields import chinese, reworded
+
+_BOXES: Final = "□☐☑○◯"
+_NUMBERING: Final = re.compile(
+    rf"^(?:[(（][\d一二三四五六七八九十]+[)）]|\d+[.．、)）](?!\d)|\d+(?:[.．、)）]\s|\t)|[①-⑳•·●*{_BOXES}]|-\s)\s*"
+)
+_HEADING: Final = re.compile(r"[一二三四五六七八九十]+、\s*(.+)|【(.+)】")
+_UNIT: Final = re.compile(r"[(（](万?元|平方米|㎡|m²|立方米|米|公里|亩|吨|千克|公斤|千瓦|%|人|个|台|间|天|份)[)）]$")
+_KINDS: Final = {
+    "^(是否|有无|能否)|是否|吗[?？]?$": {"kind": "yes-no"},
+    "身份证号|身份号码": {"kind": "id-number"},
+    "信用代码": {"kind": "credit-code"},
+    "电话|手机": {"kind": "phone"},
+    "邮箱|电子邮件": {"kind": "email"},
+    "邮编|邮政编码": {"kind": "postal-code"},
+    "银行卡号": {"kind": "bank-card"},
+    "银行账号": {"kind": "bank-account"},
+    "开户银?行$": {"list": "banks"},
+    "国籍|国家$": {"list": "countries"},
+    "民族$": {"kind": "ethnicity"},
+    "起止|期限$|租期$": {"kind": "period"},
+    "日期$|时间$": {"kind": "date"},
+    "额$|资本$|资金$|收入$|费用$": {"kind": "amount"},
+    "面积$|长度$|宽度$|重量$": {"kind": "decimal"},
+    "数量?$|年龄$": {"kind": "number"},
+    "说明$|理由$|原因$|范围$|备注$|内容$|简历$": {"kind": "long-text"},
+}
+"""The first pattern that a title matches gives its kind."""
+_MIN_SIMILARITY: Final = 0.6
+
+
+def lines_of(text: str) -> list[str]:
+    return [line for each in text.splitlines() if (line := _NUMBERING.sub("", each.strip()).rstrip("；;。_ "))]
+
+
+def heading_in(line: str) -> str:
+    return found[1] or found[2] if (found := _HEADING.fullmatch(line)) else ""
+
+
+def without_note(text: str, words: str) -> tuple[str, bool]:
+    """Remove a note that stands in brackets or in a cell of its own, and return whether there was one."""
+    rest = re.sub(rf"[(（](?:{words})[)）]|\t(?:{words})(?=\t|$)", "", text)
+    return rest.strip(), rest != text
+
+
+def question_in(line: str) -> dict[str, Any]:
+    line, is_optional = without_note(without_note(line, "必填|单选")[0], "选填|可不填|非必填")
+    line, is_several = without_note(line, "可?多选")
+    line, is_table = without_note(line, "表格|可?多行")
+    title, *rest = re.split(rf"[:：\t]|(?=[{_BOXES}])", line, maxsplit=1)
+    entries = _entries("".join(rest))
+    question: dict[str, Any] = {"title": title.strip()}
+    if is_table:
+        question["rows"] = {new_code("q"): question_in(each) for each in entries}
+    elif entries == ["是", "否"]:
+        question["kind"] = "yes-no"
+    elif len(entries) > 1 or is_several or question["title"] == "性别":
+        labels = entries or ([] if is_several else ["男", "女"])
+        question["choices"] = choices_from({}, [each for each in labels if each != "其他"])
+        question |= {key: True for key, is_set in (("several", is_several), ("other", "其他" in labels)) if is_set}
+    else:
+        question |= _guess(question["title"]) | ({"hint": entries[0]} if entries else {})
+    return question | ({"optional": True} if is_optional else {})
+
+
+def choices_from(previous: dict[str, Any], labels: Sequence[str]) -> dict[str, Any]:
+    """Return choices by their codes. One that is moved or reworded keeps its code, which conditions and answers name."""
+    codes = {chinese(label): code for code, label in previous.items()}
+    gone = [label for label in codes if label not in labels]
+    choices = {}
+    for label in dict.fromkeys(labels):
+        similarity, nearest = max(((_similarity(each, label), each) for each in gone[:20]), default=(0, ""))
+        if label not in codes and similarity >= _MIN_SIMILARITY:
+            gone.remove(nearest)
+            codes[label] = codes[nearest]
+        code = codes.get(label) or code_of("c", label, previous)
+        choices[code] = reworded(previous.get(code), label)
+    return choices
+
+
+def code_of(prefix: str, name: str, taken: dict[str, Any]) -> str:
+    """Return the code that this name has in every service, so that a bundle asks for it once."""
+    code = prefix + hashlib.sha256(name.encode()).hexdigest()[:12]
+    return new_code(prefix) if code in taken else code
+
+
+def _similarity(one: str, other: str) -> float:
+    ratio = SequenceMatcher(None, one[:100], other[:100]).ratio()
+    # a label is saved while it is being typed
+    return max(ratio, _MIN_SIMILARITY) if one.startswith(other) or other.startswith(one) else ratio
+
+
+def _entries(text: str) -> list[str]:
+    has_cells = re.search(rf"[{_BOXES}\t]", text.strip())
+    separator = rf"[{_BOXES}\t]" if has_cells else r"[、/；;](?![^(（)）]{0,100}[)）])"
+    return [entry for each in re.split(separator, text) if (entry := each.strip(" \u3000、；;，_"))]
+
+
+def _guess(title: str) -> dict[str, Any]:
+    if found := _UNIT.search(title):
+        unit = found[1]
+        kind = "amount" if unit.endswith("元") else "number" if unit in "人个台间天份" else "decimal"
+        return {"title": title[: found.start()], "kind": kind} | ({} if unit == "元" else {"unit": unit})
+    return next((dict(keys) for pattern, keys in _KINDS.items() if re.search(pattern, title)), {})

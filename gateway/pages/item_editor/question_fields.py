@@ -1,0 +1,155 @@
+"""The fields of one question, which depend on its kind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Any, Final
+
+from chassis.domain import shared_lists
+from gateway.pages.item_editor import conditions, paste
+from gateway.pages.item_editor.conditions import NUMBERS, OPERATIONS, Questions, choices_of, kind_of
+from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+
+KINDS: Final = {
+    **dict.fromkeys(("text", "long-text"), "min max"),
+    "yes-no": "",
+    "choice": "choices other",
+    "several": "choices other min max",
+    "rows": "rows row min max",
+    "number": "unit min max",
+    **dict.fromkeys(("amount", "decimal"), "unit min max decimals"),
+    **dict.fromkeys(("date", "period"), "not_after"),
+    **dict.fromkeys(("day-time", "time-period", "phone", "id-number", "credit-code", "email", "postal-code"), ""),
+    **dict.fromkeys(("bank-card", "bank-account", "ethnicity"), ""),
+    "code": "length letters",
+    "list": "list",
+    **{each: f"{each} unit min max decimals" for each in OPERATIONS},
+}
+"""Each kind with the keys that it has fields for."""
+KNOWN: Final = (
+    *("somebody-else", "name", "identity-document", "id-number", "phone", "mail", "birth-date", "address"),
+    *("registered-address", "postal-address", "postal-code", "here-since", "employer", "bank", "bank-account"),
+)
+_OF_ANY_KIND: Final = ("title", "hint", "optional", "if")
+_INPUTS: Final[dict[str, Kind]] = {
+    "other": "flag", "unit": "text", "length": "number", "letters": "flag",
+    "row": "text", "min": "number", "max": "number", "decimals": "number",
+}  # fmt: skip
+_RARE: Final = ("row", "min", "max", "decimals")
+
+
+def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions) -> Iterator[Field]:
+    t, kind = e.t, kind_of(question)
+    yield Field((*path, "title"), t("editor.title"))
+    yield kind_field(e, path, question, t("editor.kind"))
+    yield Field((*path, "optional"), t("editor.optional"), "flag")
+    for key in KINDS.get(kind, "").split():
+        at, write = (*path, key), partial(_set_rule, e, path, key)
+        if key in _INPUTS:
+            of = "" if key not in ("min", "max") or kind in NUMBERS else "-text" if "text" in kind else "-entries"
+            yield Field(at, t(f"editor.label-{key}{of}"), _INPUTS[key], is_rare=key in _RARE, write=write)
+        elif key == "choices":
+            labels = list(choices_of(question).values())
+            yield Field(at, t("editor.choices"), "lines", value=labels, write=partial(_set_choices, e, path))
+        elif key == "list":
+            lists = {code: t.word("editor.label-list", code) for code in shared_lists.codes()}
+            yield Field(at, t("editor.list"), "select", options=lists, write=write)
+        elif key == "not_after":
+            days = {code: chinese(each.get("title")) for code, each in earlier.items() if kind_of(each) == "date"}
+            yield Field(at, t("editor.not-after"), "checks", options={"today": t("editor.today")} | days, is_rare=True)
+        elif key in OPERATIONS:
+            yield from _operands(e, at, earlier)
+    if path[0] != "result":
+        yield from conditions.fields(e, path, earlier, t("editor.asked-when"))
+    yield Field((*path, "hint"), t("editor.hint"), is_rare="hint" not in question)
+    if path[0] == "asks" and len(path) == 3:
+        known = {"": ""} | {each: t(f"editor.known-{each}") for each in KNOWN}
+        yield Field((*path, "known"), t("editor.known"), "select", options=known, is_rare=True)
+    if kind in NUMBERS and kind not in OPERATIONS:
+        yield Field((*path, "example"), t("editor.example"), "number", t("editor.example-hint"), is_rare=True)
+
+
+def kept(e: Editing, path: Path, question: dict[str, Any]) -> dict[str, Any]:
+    return e.rest(
+        path, (*_OF_ANY_KIND, "kind", "several", "known", "example", *KINDS.get(kind_of(question), "").split())
+    )
+
+
+def kind_field(e: Editing, path: Path, question: dict[str, Any], label: str) -> Field:
+    may_have_rows = path[0] == "asks" and len(path) == 3
+    kinds = {each: e.t(f"editor.kind-{each}") for each in KINDS if each != "rows" or may_have_rows}
+    write = partial(_set_kind, e, path)
+    return Field(
+        (*path, "kind"), label, "select", options=kinds, value=kind_of(question), write=write, name=f"{path[-1]}.kind"
+    )
+
+
+def _set_kind(e: Editing, path: Path, kind: str) -> None:
+    implied: dict[str, dict[str, Any]] = {
+        "text": {},
+        "choice": {"choices": {}},
+        "several": {"choices": {}, "several": True},
+        "rows": {"rows": {}},
+        "list": {"list": "regions"},
+        **{each: {each: []} for each in OPERATIONS},
+    }
+    # a limit means something else for each kind
+    keys = {*_OF_ANY_KIND, "public", "shown_by", *KINDS[kind].split()} - {"min", "max"}
+    question = conditions.questions_at(e, path[:-1])[str(path[-1])]
+    stays = {key: value for key, value in question.items() if key in keys}
+    e.put(path, stays | implied.get(kind, {"kind": kind}) | stays)
+
+
+def _set_rule(e: Editing, path: Path, key: str, value: Any) -> None:
+    e.put((*path, key), None if value is False or value == "" else value)
+    # the compiler makes an example that fits, except for a pattern
+    if not e.get((*path, "schema", "pattern")):
+        e.put((*path, "example"), None)
+
+
+def _set_choices(e: Editing, path: Path, lines: list[str]) -> None:
+    question = e.get(path)
+    previous = choices_of(question)
+    known = set(map(chinese, previous.values()))
+    labels = [label for line in lines for label in ([line] if line in known else paste.lines_of(line))]
+    choices = paste.choices_from(previous, labels)
+    is_reworded = any(previous.get(code, label) != label for code, label in choices.items())
+    is_list = isinstance(question["choices"], list) and not is_reworded
+    _set_rule(e, path, "choices", list(choices.values()) if is_list else choices)
+
+
+def _operands(e: Editing, path: Path, earlier: Questions) -> Iterator[Field]:
+    numbers: dict[Any, str] = {"": ""}
+    for code, question in earlier.items():
+        title = chinese(question.get("title"))
+        numbers |= {code: title} if kind_of(question) in NUMBERS else {}
+        for name, column in question.get("rows", {}).items():
+            if isinstance(column, dict) and kind_of(column) in NUMBERS:
+                numbers[f"{code}.{name}"] = e.t("editor.total-of", rows=title, column=chinese(column.get("title")))
+    operands = list(e.get(path))
+    has_room = len(operands) < 2 or path[-1] in ("sum", "product")
+    # an empty list of questions, and an empty box for a number
+    operands += ["", None] if has_room else []
+
+    def write(index: int, value: Any) -> None:
+        operands[index] = value
+        e.put(path, [each for each in operands if each not in ("", None)])
+
+    for index, each in enumerate(operands):
+        is_question = isinstance(each, str)
+        label = e.t("editor.operand", number=index + 1) if is_question else e.t("editor.constant")
+        # a number's box keeps its name while it is typed in, although the first digit moves it
+        name = f"operand{index}" if is_question else f"constant{sum(not isinstance(o, str) for o in operands[:index])}"
+        yield Field(
+            path,
+            label,
+            "select" if is_question else "number",
+            options=numbers,
+            value=each,
+            write=partial(write, index),
+            name=name,
+        )
+    if path[-1] in ("product", "quotient"):
+        kinds = {each: e.t(f"editor.kind-{each}") for each in ("decimal", "amount")}
+        yield Field((*path[:-1], "kind"), e.t("editor.result-is"), "select", options=kinds, default="decimal")

@@ -1,0 +1,171 @@
+"""The editor's page "questions": the sections of the form, their questions, and ways to add many at once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import count
+from typing import Any, Final
+
+from gateway.pages.item_editor import conditions, frame, paste, question_fields
+from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
+from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+
+GROUPS: Final = {
+    "family": "【家庭成员】\n家庭成员（表格）：□姓名□与申请人的关系：配偶、子女、父母、其他□身份证号码",
+    "shareholders": "【股东和出资】\n股东（表格）：姓名或名称、证件号码、认缴出资额（万元）、出资日期",
+    "invoices": "【票据】\n票据（表格）：票据号码、开票单位、开票日期、金额",
+    "bank": "【收款账户】\n户名\n开户银行\n银行账号",
+}
+"""The ready groups, as somebody would paste them."""
+MAX_PASTED: Final = 120
+"""Each pasted question gets a field to confirm its kind, and a post has at most 200."""
+_MAX_TRANSLATED_CHOICES: Final = 30
+_FACTS: Final = ("birth_date", "address", "registered_address", "email", "employer", "bank", "bank_account")
+_CONFIRM: Final = "confirm"
+_SECTION: Final = "申请信息"
+
+
+def cards(e: Editing) -> list[Card]:
+    t = e.t
+    kept = {key: e.source[key] for key in ("form", "layout", "rules") if key in e.source}
+    others = [Card("rules", t("editor.rules"), kept=kept)] if kept else []
+    if "form" in e.source:
+        return others
+    earlier, sections = conditions.leading_questions(e), []
+    for index, title in enumerate(e.get(("asks",), ())):
+        sections.append(_section(e, f"section{index}", title, earlier))
+        earlier = earlier | questions_at(e, ("asks", title))
+    actions = [
+        Action(
+            "paste", t("editor.add"), partial(_paste, e, ()), t("editor.paste-form"), t("editor.paste-form-example")
+        ),
+        Action("section", t("editor.add-section"), lambda _: _add_section(e)),
+        *(Action(name, t(f"editor.group-{name}"), partial(_add_group, e, name)) for name in GROUPS),
+    ]
+    more = Card("more", t("editor.add-questions"), ("asks",), actions=actions)
+    return [*_confirmation(e, sections), *_leading(e), *sections, more, *others]
+
+
+def question_list(e: Editing, card: str, title: str, path: Path) -> Card:
+    """Return a card with questions that staff answer, at a step or for the result."""
+    entries = list(_questions(e, card, path, conditions.all_questions(e) if path[0] == "result" else {}))
+    return Card(card, title, path, cards=[*_confirmation(e, entries), *entries], actions=[_adding(e, path)])
+
+
+def _leading(e: Editing) -> Iterator[Card]:
+    t = e.t
+    if previous := {each["code"]: each["name"] for each in e.get(("situations",), ())}:
+
+        def write(labels: list[str]) -> None:
+            choices = paste.choices_from(previous, labels).items()
+            e.put(("situations",), [{"code": code, "name": name} for code, name in choices] or None)
+
+        names = Field(("situations",), t("editor.choices"), "lines", value=previous.values(), write=write)
+        yield Card("situations", t("editor.situations"), fields=[names])
+    if e.get(("applicant",)) is not False:
+        facts = {each: t(f"editor.known-{each.replace('_', '-').replace('email', 'mail')}") for each in _FACTS}
+        more = Field(("applicant",), t("editor.applicant-more"), "checks", options=facts)
+        yield Card("applicant", t("editor.applicant"), fields=[more], hint=t("editor.applicant-hint"))
+
+
+def _section(e: Editing, card: str, title: str, earlier: Questions) -> Card:
+    path = ("asks", title)
+
+    def rename(text: Any) -> None:
+        e.rename(path, chinese(text))
+        e.put(("translations", title), None)
+        if isinstance(text, dict):
+            e.put(("translations", chinese(text)), {tag: each for tag, each in text.items() if tag != "zh-Hans"})
+
+    text = {"zh-Hans": title} | e.get(("translations", title), {})
+    fields = [
+        Field((), e.t("editor.section-title"), value=text, write=rename, name="title"),
+        *conditions.fields(e, path, earlier, e.t("editor.asked-when")),
+    ]
+    own = Card(f"{card}-own", e.t("editor.section-own"), (*path, "if"), fields, is_folded=True)
+    entries = [own, *_questions(e, "question", path, earlier)]
+    tags = [conditions.in_words(e, path, earlier)]
+    return e.entry(card, title, path, cards=entries, actions=[_adding(e, path)], tags=tags, is_folded=False)
+
+
+def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterator[Card]:
+    earlier = dict(outer)
+    for code, question in questions_at(e, parent).items():
+        path, kind = (*parent, code), kind_of(question)
+        tags = [
+            e.t(f"editor.kind-{kind}").partition("（")[0] if kind in question_fields.KINDS else kind,
+            e.t("editor.optional") if question.get("optional") else "",
+            conditions.in_words(e, path, earlier),
+        ]
+        card = e.entry(f"{group}-{code}", chinese(question.get("title")), path, tags=tags, group=group)
+        if kind == "rows":
+            card.cards = list(_questions(e, card.id, (*path, "rows"), earlier | {code: question}))
+            card.actions = [_adding(e, (*path, "rows"))]
+        if any(e.is_open(each.id) for each in card.walk()):
+            card.fields = list(question_fields.fields(e, path, question, earlier))
+            card.kept = question_fields.kept(e, path, question)
+            if isinstance(choices := question.get("choices"), dict) and len(choices) <= _MAX_TRANSLATED_CHOICES:
+                card.translated = [Field((*path, "choices", each), chinese(choices[each])) for each in choices]
+        yield card
+        earlier[code] = question
+
+
+def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:
+    """Yield a card with the guessed kinds of the questions that were just pasted."""
+    fields = []
+    for card in (each for top in among for each in top.walk() if e.is_open(_CONFIRM) and each.path[-1] in e.opened):
+        question = questions_at(e, card.path[:-1]).get(str(card.path[-1]), {})
+        fields.append(question_fields.kind_field(e, card.path, question, card.title))
+        fields[-1].hint = " / ".join(map(chinese, choices_of(question).values()))
+    if fields:
+        done = Action("done", e.t("editor.confirm"), lambda _: "")
+        yield Card(_CONFIRM, e.t("editor.confirm-kinds", number=len(fields)), fields=fields, actions=[done])
+
+
+def _adding(e: Editing, path: Path) -> Action:
+    label = e.t("editor.paste-columns" if path[-1] == "rows" else "editor.paste-questions")
+    return Action("paste", e.t("editor.add"), partial(_paste, e, path), label)
+
+
+def _paste(e: Editing, path: Path, text: str) -> str:
+    """Add a question for each line. Where sections are possible, a heading begins one."""
+    lines = paste.lines_of(text)
+    if not lines:
+        raise Refused(e.t("editor.paste-nothing"))
+    has_sections = path[:-1] in ((), ("asks",))
+    entries = [(has_sections and paste.heading_in(line)) or paste.question_in(line) for line in lines[: MAX_PASTED + 1]]
+    if len(lines) + sum(len(each.get("rows", ())) for each in entries if isinstance(each, dict)) > MAX_PASTED:
+        raise Refused(e.t("editor.paste-too-many", limit=MAX_PASTED))
+    path, codes = path or ("asks", _SECTION), []
+    for each in entries:
+        if isinstance(each, str):
+            path = ("asks", each)
+            e.put(path, e.get(path, {}))
+        else:
+            e.put((*path, code := e.new_code("q")), each)
+            codes += [code, *each.get("rows", ())]
+    if len(codes) == 1 and path[0] == "asks":
+        return "-".join(map(str, ("question", *path[2:3], *codes)))
+    return ",".join((_CONFIRM, *codes))
+
+
+def _add_section(e: Editing) -> str:
+    sections = e.get(("asks",), {})
+    card = f"section{len(sections)}-own"
+    e.put(("asks", next(title for n in count(len(sections) + 1) if (title := f"第{n}部分") not in sections)), {})
+    return card
+
+
+def _add_group(e: Editing, name: str, _: str) -> str:
+    code, *others = _paste(e, (), GROUPS[name]).split(",")[1:]
+    section = e.get(("asks", paste.heading_in(GROUPS[name].partition("\n")[0])))
+    columns = section[code].get("rows", {})
+    for amount in (each for each in others if kind_of(columns.get(each, {})) == "amount"):
+        section[e.new_code("q")] = {"title": f"{columns[amount]['title']}合计", "sum": [f"{code}.{amount}"]}
+        if name == "shareholders":
+            columns[e.new_code("q")] = {"title": "出资比例", "share": [amount, f"{code}.{amount}"]}
+    return f"question-{code}"
+
+
+router = frame.router_of("questions", cards)
