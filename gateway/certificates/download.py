@@ -84,6 +84,11 @@ async def print_receipt(data: dict[str, Any]) -> list[bytes]:
     return (await loop.run_in_executor(_printer, pdf.render_with_page_images, data, _RECEIPT))[1]
 
 
+async def page_images(data: dict[str, Any]) -> list[bytes]:
+    """Return the pages of a specimen of a result as pictures."""
+    return (await asyncio.get_running_loop().run_in_executor(_printer, pdf.render_with_page_images, data))[1]
+
+
 async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | None:
     """Return the photo on a certificate. Raise `ActionNotAllowed` with `DAMAGED_PHOTO` if it cannot be printed."""
     file = printed.get("photo")

@@ -19,6 +19,15 @@ def content_security_policy(*form_targets: str) -> str:
     return _POLICY.format(form_action=" ".join(("'self'", *form_targets)))
 
 
+EDITOR_POLICY = content_security_policy().replace("frame-src 'none'", "frame-src 'self'")
+PREVIEW_POLICY = (
+    content_security_policy()
+    .replace("frame-ancestors 'none'", "frame-ancestors 'self'")
+    .replace("connect-src 'self'", "connect-src 'none'")
+)
+"""Only the editor of service items has a frame, and only its previews can be in one."""
+
+
 def policy_with_script(url: str) -> str:
     """Return the content security policy for a page that also runs scripts of the site at this URL."""
     return content_security_policy().replace("script-src 'self'", f"script-src 'self' {_source(url) or ''}")

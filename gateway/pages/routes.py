@@ -107,6 +107,7 @@ from gateway.pages.filing import (
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.item_editor import documents as item_documents
+from gateway.pages.item_editor import preview as item_preview
 from gateway.pages.item_editor import questions as item_questions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
@@ -266,6 +267,7 @@ for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uplo
     _add(part.router)
 for page_router in CITY:
     _add(page_router)
+_add(item_preview.router)
 _add(item_opening.router)
 _add(item_questions.router)
 _add(item_documents.router)

@@ -23,6 +23,7 @@ SHEETS = (
     "kiosk",
     "certificates",
     "mending",
+    "item-preview",
     "statistics",
     "item-editor",
 )

@@ -12,7 +12,7 @@ from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from contracts.files import MAX_SENT
-from gateway.http.content_security_policy import content_security_policy
+from gateway.http.content_security_policy import EDITOR_POLICY, content_security_policy
 from gateway.problems import COMPRESSED, CROSS_SITE, HEADERS_TOO_LARGE, TOO_LARGE
 from gateway.web.error_handlers import error_response
 
@@ -105,6 +105,7 @@ class SecurityHeadersMiddleware:
         self._app = app
         headers = HEADERS | (HTTPS_HEADERS if is_https else {})
         self._headers = [(name.lower().encode(), value.encode()) for name, value in headers.items()]
+        self._editor_headers = [*(dict(self._headers) | {b"content-security-policy": EDITOR_POLICY.encode()}).items()]
         self._sign_in_headers = [header for header in self._headers if header[0] != b"cross-origin-opener-policy"]
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -112,6 +113,7 @@ class SecurityHeadersMiddleware:
             await self._app(scope, receive, send)
             return
         headers = self._sign_in_headers if scope["path"].startswith(SIGN_IN_PREFIXES) else self._headers
+        headers = self._editor_headers if scope["path"].startswith("/department/items/") else headers
 
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":

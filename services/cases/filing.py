@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.cases import store
 from services.cases.case_number import filing_day
 from services.cases.casework import applicant_step_reminders, deadline_timers
+from services.cases.catalogue.model import ServiceItem
 from services.cases.duplicate_claims.commands import index_filed
 from services.cases.store import Filed, Filing
 from services.cases.transaction import Transaction
@@ -19,9 +20,7 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
     Return None if the applicant has used the idempotency key before. `draft` is the id of the draft that is filed, if
     there is one.
     """
-    calendar = tx.calendars.of(filing.item.region)
-    begun = actions.begun(_filed(filing, tx), filing.item.procedure, calendar)
-    begun = actions.in_first_step(begun, filing.item.procedure)
+    begun = begin(tx, _filed(filing, tx), filing.item)
     filed = store.insert_case(tx.session, filing, begun, day=filing_day(tx.now), draft=draft)
     if filed is not None:
         index_filed(tx, filed.case, filing.form)
@@ -29,6 +28,11 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
         deadline_timers.schedule_next(tx, filed.case)
         applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
     return filed
+
+
+def begin(tx: Transaction, case: Case, item: ServiceItem) -> Case:
+    """Return a new case with its deadlines, in its first step."""
+    return actions.in_first_step(actions.begun(case, item.procedure, tx.calendars.of(item.region)), item.procedure)
 
 
 def _filed(filing: Filing, tx: Transaction) -> Case:

@@ -150,8 +150,15 @@ def get_case_file(
     learn that another department has the case. An action on it reveals the same.
     """
     found = _require_visible(tx, number, tells=tells)
-    case, form = found.case, found.form
-    access_log.log_access(tx, case, access.CASE, purpose)
+    access_log.log_access(tx, found.case, access.CASE, purpose)
+    return file_of(tx, found, purpose, language)
+
+
+def file_of(
+    tx: Transaction, found: store.LoadedCase, purpose: str | None = None, language: str | None = None
+) -> CaseFile:
+    """The caller checks and logs the access."""
+    case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
     asked, named = correction_history.requests_in(rows), correction_history.named_first(rows)

@@ -32,7 +32,7 @@ from services.cases.casework import assignable_officers, deadline_timers, notes,
 from services.cases.catalogue import districts, home_page, listing, readiness, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.cards import Folding
-from services.cases.catalogue.model import Filter
+from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
 from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
@@ -51,6 +51,7 @@ from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
+from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.item_editing.service import ItemEditingEntrypoints
 from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
@@ -178,6 +179,20 @@ class CasesService(
         else:
             with self.transaction() as tx:
                 item = tx.item(code, version)
+        return self._item_view(catalogue, item) | districts.choice_view(catalogue, item.code, self.places.name_of)
+
+    @rpc
+    def get_item_preview(
+        self, code: str, view: str, region: str = "", answers: dict[str, Any] | None = None
+    ) -> ItemPreview:
+        with self.transaction() as tx:
+            preview = get_preview(tx, code, view, region, answers)
+        if "item" in preview:
+            item = ServiceItem(preview["item"])
+            preview["item"] = self._item_view(self.catalogue.with_item(item), item)
+        return preview
+
+    def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
         described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
@@ -186,7 +201,6 @@ class CasesService(
             "contacts": contacts_of(self.places, item.department, item.region),
             "part_of": catalogue.bundle_of(item),
             **withdrawal.withdrawal_view(catalogue, item),
-            **districts.choice_view(catalogue, item.code, self.places.name_of),
         }
 
     @rpc

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from fastapi import APIRouter
 from starlette.responses import Response
 
@@ -9,7 +11,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.pages.home.guide_prose import paragraphs
 from gateway.pages.home.procedure_diagram import draw, limit_in_words
-from gateway.web.page import ThisPage
+from gateway.web.page import Page, ThisPage
 from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/items")
@@ -17,7 +19,10 @@ router = APIRouter(prefix="/items")
 
 @router.get("/{code:code}")
 async def show_item(page: ThisPage, code: str) -> Response:
-    item = await page.items.get(code)
+    return await render_item(page, await page.items.get(code))
+
+
+async def render_item(page: Page, item: dict[str, Any]) -> Response:
     if item.get("withdrawn"):
         return page.render("shared/item_withdrawn.html", item=item, draft=None, is_error=False)
     unit = item.get("day_unit", "working")

@@ -6,6 +6,7 @@ import json
 import threading
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import takewhile
@@ -166,6 +167,13 @@ class Catalogue:
         if item is None:
             raise NotFound("item", code)
         return item
+
+    def with_item(self, item: ServiceItem) -> Catalogue:
+        """Return a copy in which `get` finds an unpublished item, for a preview. Lists and the search do not."""
+        preview = copy(self)
+        preview._items = self._items | {item.code: item}
+        preview.document_kinds = {**self.document_kinds, **item.description.get("papers", {})}
+        return preview
 
     def get_online(self, code: object) -> ServiceItem:
         """Return an item for which cases can be filed here. Raise `NotFound` or `ItemNotOnline`."""

@@ -113,9 +113,11 @@ def _previous_fields(tx: Transaction, number: str) -> dict[str, Any]:
 def _next(tx: Transaction, pattern: str, day: date) -> str:
     """Return the next number of a series. Fields and items with the same pattern share a series, and each year begins a
     new one if the pattern has the year."""
-    dated, series = _series(pattern, day)
-    last = tx.session.execute(_NEXT, {"series": series}).scalar_one()
-    return _COUNT.sub(lambda found: str(last).zfill(int(found[1] or 1)), dated)
+    return spell(pattern, day, tx.session.execute(_NEXT, {"series": _series(pattern, day)[1]}).scalar_one())
+
+
+def spell(pattern: str, day: date, count: int) -> str:
+    return _COUNT.sub(lambda found: str(count).zfill(int(found[1] or 1)), _series(pattern, day)[0])
 
 
 def _advance_past(tx: Transaction, pattern: str, day: date, given: str) -> None:

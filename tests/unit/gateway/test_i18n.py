@@ -98,7 +98,7 @@ KEY_PREFIXES = (
     "fairness.", "age-group.", "city.kind.", "city-site.",
     "served.", "said-in.", "reason.", "about.", "mark.", "rated-places.name-", "bursts.burst-", "rating.held-",
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
-    "help.", "privacy.", "accessibility.", "staff-guide.",
+    "preview.", "help.", "privacy.", "accessibility.", "staff-guide.",
     "entries.", "checklist.step.", "checklist.setting.",
     "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-", "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",

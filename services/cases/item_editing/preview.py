@@ -1,0 +1,117 @@
+"""Makes up a case and a result for a draft, with the code that shows real ones. Nothing is stored."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any, Final, NotRequired, TypedDict
+
+from chassis.domain.case_responses import CaseFile
+from contracts.errors import Fault, InvalidInput
+from contracts.item_editing import Problem, Source
+from services.cases import filing, validation
+from services.cases import queries as case_queries
+from services.cases.case_number import filing_day
+from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, granted_in
+from services.cases.catalogue.source.compiler import missing_to_open
+from services.cases.catalogue.source.questions import compile_questions
+from services.cases.catalogue.validation import item_rules
+from services.cases.cross_region.issuing_authority import Issuer, name_on_results
+from services.cases.item_editing import access, problems, queries
+from services.cases.results import domain, numbering, views
+from services.cases.store import LoadedCase
+from services.cases.transaction import Transaction
+from services.cases.workflow.case import Case
+
+_NUMBER: Final = "000000000000"
+"""No case has this number, and no result this code."""
+_HARMLESS: Final = ("over-promised", "known", "example", "follow-closed", "declared-closed")
+"""The errors with which an item can still be shown."""
+
+
+class ItemPreview(TypedDict):
+    """There is no `item` while `problems` prevent a preview. `faults` are those of the answers that were tried out."""
+
+    problems: list[Problem]
+    regions: dict[str, dict[str, str]]
+    item: NotRequired[dict[str, Any]]
+    faults: NotRequired[list[Fault]]
+    file: NotRequired[CaseFile]
+    printed: NotRequired[dict[str, Any]]
+
+
+def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dict[str, Any] | None) -> ItemPreview:
+    """Return one region's item as if it were open, with what the `view` needs besides."""
+    source = queries.require_readable(tx, code).source
+    regions = access.own_regions(tx.actor, source)
+    region = region if region in regions else regions[0]
+    report = problems.check(source)
+    preview: ItemPreview = {"problems": [], "regions": {each: tx.places.name_of(each) for each in regions}}
+    description = next((each for each in report.descriptions if each["region"] == region), None)
+    errors = item_rules.errors_of(description) if report.errors else []
+    if description is None or any(getattr(each.translations, "key", "") not in _HARMLESS for each in errors):
+        return preview | {"problems": problems.problems_of(source)}
+    # otherwise the made-up answers would find real cases that have the same
+    item = ServiceItem({key: value for key, value in description.items() if key != "counts_once"})
+    own = report.files[0].items[item.code]
+    preview["item"] = {key: value for key, value in description.items() if key not in missing_to_open(own)}
+    validator = validation.validator(description["form"])
+    example = validation.as_filed(description["example"], validator)
+    if answers is not None:
+        try:
+            validation.require_valid(validation.as_filed(answers, validator), validator)
+        except InvalidInput as error:
+            preview["faults"] = error.faults
+    if view == "officer" and not item.is_joint:
+        preview["file"] = _case_file(tx, item, example)
+    if view == "result" and not item.is_joint:
+        preview["printed"] = _printed(tx, item, own, example)
+    return preview
+
+
+def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> CaseFile:
+    catalogue = tx.catalogue.with_item(item)
+    case = Case(
+        number=_NUMBER,
+        item=item.code,
+        item_version=item.version,
+        department=item.department,
+        region=item.region,
+        kind=item.kind,
+        applicant="",
+        channel="web",
+        submitted_at=tx.now,
+        updated_at=tx.now,
+    )
+    found = LoadedCase(filing.begin(tx, case, item), answers, [], False, False, (), False, False)
+    # reading a case records that the officer is looking at it
+    with tx.session.begin_nested() as savepoint:
+        file = case_queries.file_of(replace(tx, read_catalogue=lambda: catalogue), found)
+        savepoint.rollback()
+    return file
+
+
+def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[str, Any]) -> dict[str, Any]:
+    declared, today, fields = item.description["result"], filing_day(tx.now), granted_in(item.description)
+    asks = source["result"].get("asks", {}) if fields else {}
+    granted = compile_questions(asks, *source.get("asks", {}).values())[1]
+    granted |= {name: each["examples"][0] for name, each in fields.items() if each.get("examples")}
+    granted |= {name: numbering.spell(each[NUMBER], today, 1) for name, each in fields.items() if NUMBER in each}
+    result = domain.Result(
+        id="",
+        number=_NUMBER,
+        serial=1,
+        paper=declared["code"],
+        form=domain.form_of(declared, "approved"),
+        decision="approved",
+        holder="",
+        item=item.code,
+        item_version=item.version,
+        department=item.department,
+        issued_at=tx.now,
+        issued_on=today,
+        valid_until=domain.last_day(today, declared.get("valid_months", 12 if VALID_UNTIL in fields else None)),
+    )
+    content = domain.Content(_NUMBER, {**domain.stated(declared, answers), **domain.in_order(fields, granted)})
+    issuer = Issuer(item.authority, name_on_results(tx.places, tx.catalogue, item, item.region, item.department))
+    return views.printed_view(result, content, item, issuer)
