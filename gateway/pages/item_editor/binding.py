@@ -67,11 +67,19 @@ class BoundForm:
 
     @property
     def checksums(self) -> str:
-        return " ".join(f"{_checksum([each.name])}:{_checksum(each.shown)}" for each in self)
+        controls = (f"{_checksum([each.name])}:{_checksum(each.shown)}" for each in self)
+        return " ".join((*controls, *(f"{_checksum([card])}:{self._identity(card)}" for card in self.controls)))
+
+    def _identity(self, card: str) -> str:
+        """An id may be a position, which a colleague can give to another entry."""
+        path, title = self.by_id[card].path, self.by_id[card].title
+        return _checksum([str(path), title if any(isinstance(key, int) for key in path) else ""])
 
     def write(self, posted: FormData) -> Outcome:
         outcome = Outcome()
         read = dict(each.partition(":")[::2] for each in text_in(posted, "_read").split())
+        replaced = [card for card in self.controls if read.get(_checksum([card])) != self._identity(card)]
+        moved = {each.name for card in replaced for each in self.controls[card]}
         # backwards, because a card's first field may rename the path of the others
         for control in reversed(list(self)):
             was = read.pop(_checksum([control.name]), None)
@@ -82,7 +90,7 @@ class BoundForm:
             now = _checksum(control.shown)
             if not was or not (is_ticked or control.name in posted) or _checksum(typed) in (was, now):
                 continue
-            if was != now:
+            if was != now or control.name in moved:
                 words = "、".join(control.options.get(each, each) for each in typed)
                 outcome.conflicts.append(
                     (control.field.label, "✓" * len(typed) if control.field.kind == "flag" else words)

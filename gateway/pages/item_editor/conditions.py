@@ -48,6 +48,19 @@ def choices_of(question: Mapping[str, Any]) -> dict[str, Any]:
     return {each: each for each in choices} if isinstance(choices, list) else dict(choices)
 
 
+def dependents(part: Any, codes: set[str], path: Path = ()) -> Iterator[tuple[Path, str]]:
+    """Yield path and name of each section, question and document that tests these questions, or computes with them."""
+    if not isinstance(part, dict) or path[:1] not in ((), ("asks",), ("documents",), ("result",)):
+        return
+    operands = (
+        str(each).partition(".")[0] for key in OPERATIONS if isinstance(part.get(key), list) for each in part[key]
+    )
+    if codes & {*part.get("if", ()), *operands, str(part.get("for_each"))}:
+        yield path, chinese(path[-1] if path[:-1] == ("asks",) else part.get("title") or part.get("name"))
+    for key, each in part.items():
+        yield from dependents(each, codes, (*path, key))
+
+
 def in_words(e: Editing, path: Path, earlier: Questions) -> str:
     tests = []
     for code, test in e.get((*path, "if"), {}).items():

@@ -75,7 +75,7 @@ def question_in(line: str) -> dict[str, Any]:
 
 
 def choices_from(previous: dict[str, Any], labels: Sequence[str]) -> dict[str, Any]:
-    """Return choices by their codes. One that is moved or reworded keeps its code, which conditions and answers name."""
+    """Return choices by their codes. A moved or reworded one keeps its code, which conditions and answers name."""
     codes = {chinese(label): code for code, label in previous.items()}
     gone = [label for label in codes if label not in labels]
     choices = {}

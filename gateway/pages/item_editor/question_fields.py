@@ -44,22 +44,7 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
     yield Field((*path, "title"), t("editor.title"))
     yield kind_field(e, path, question, t("editor.kind"))
     yield Field((*path, "optional"), t("editor.optional"), "flag")
-    for key in KINDS.get(kind, "").split():
-        at, write = (*path, key), partial(_set_rule, e, path, key)
-        if key in _INPUTS:
-            of = "" if key not in ("min", "max") or kind in NUMBERS else "-text" if "text" in kind else "-entries"
-            yield Field(at, t(f"editor.label-{key}{of}"), _INPUTS[key], is_rare=key in _RARE, write=write)
-        elif key == "choices":
-            labels = list(choices_of(question).values())
-            yield Field(at, t("editor.choices"), "lines", value=labels, write=partial(_set_choices, e, path))
-        elif key == "list":
-            lists = {code: t.word("editor.label-list", code) for code in shared_lists.codes()}
-            yield Field(at, t("editor.list"), "select", options=lists, write=write)
-        elif key == "not_after":
-            days = {code: chinese(each.get("title")) for code, each in earlier.items() if kind_of(each) == "date"}
-            yield Field(at, t("editor.not-after"), "checks", options={"today": t("editor.today")} | days, is_rare=True)
-        elif key in OPERATIONS:
-            yield from _operands(e, at, earlier)
+    yield from _fields_of_kind(e, path, question, earlier)
     if path[0] != "result":
         yield from conditions.fields(e, path, earlier, t("editor.asked-when"))
     yield Field((*path, "hint"), t("editor.hint"), is_rare="hint" not in question)
@@ -83,6 +68,26 @@ def kind_field(e: Editing, path: Path, question: dict[str, Any], label: str) -> 
     return Field(
         (*path, "kind"), label, "select", options=kinds, value=kind_of(question), write=write, name=f"{path[-1]}.kind"
     )
+
+
+def _fields_of_kind(e: Editing, path: Path, question: dict[str, Any], earlier: Questions) -> Iterator[Field]:
+    t, kind = e.t, kind_of(question)
+    for key in KINDS.get(kind, "").split():
+        at, write = (*path, key), partial(_set_rule, e, path, key)
+        if key in _INPUTS:
+            of = "" if key not in ("min", "max") or kind in NUMBERS else "-text" if "text" in kind else "-entries"
+            yield Field(at, t(f"editor.label-{key}{of}"), _INPUTS[key], is_rare=key in _RARE, write=write)
+        elif key == "choices":
+            labels = list(choices_of(question).values())
+            yield Field(at, t("editor.choices"), "lines", value=labels, write=partial(_set_choices, e, path))
+        elif key == "list":
+            lists = {code: t.word("editor.label-list", code) for code in shared_lists.codes()}
+            yield Field(at, t("editor.list"), "select", options=lists, write=write)
+        elif key == "not_after":
+            days = {code: chinese(each.get("title")) for code, each in earlier.items() if kind_of(each) == "date"}
+            yield Field(at, t("editor.not-after"), "checks", options={"today": t("editor.today")} | days, is_rare=True)
+        elif key in OPERATIONS:
+            yield from _operands(e, at, earlier)
 
 
 def _set_kind(e: Editing, path: Path, kind: str) -> None:

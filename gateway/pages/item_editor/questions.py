@@ -86,7 +86,10 @@ def _section(e: Editing, card: str, title: str, earlier: Questions) -> Card:
     own = Card(f"{card}-own", e.t("editor.section-own"), (*path, "if"), fields, is_folded=True)
     entries = [own, *_questions(e, "question", path, earlier)]
     tags = [conditions.in_words(e, path, earlier)]
-    return e.entry(card, title, path, cards=entries, actions=[_adding(e, path)], tags=tags, is_folded=False)
+    remove = partial(_remove, e, path, set(questions_at(e, path)))
+    return e.entry(
+        card, title, path, remove=remove, cards=entries, actions=[_adding(e, path)], tags=tags, is_folded=False
+    )
 
 
 def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterator[Card]:
@@ -99,6 +102,8 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
             conditions.in_words(e, path, earlier),
         ]
         card = e.entry(f"{group}-{code}", chinese(question.get("title")), path, tags=tags, group=group)
+        if group == "question":
+            card.remove = partial(_remove, e, path, {code})
         if kind == "rows":
             card.cards = list(_questions(e, card.id, (*path, "rows"), earlier | {code: question}))
             card.actions = [_adding(e, (*path, "rows"))]
@@ -109,6 +114,13 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
                 card.translated = [Field((*path, "choices", each), chinese(choices[each])) for each in choices]
         yield card
         earlier[code] = question
+
+
+def _remove(e: Editing, path: Path, codes: set[str]) -> None:
+    """Refuse while others depend on the questions, since their errors could then only name a code."""
+    if names := [name for at, name in conditions.dependents(e.source, codes) if at[: len(path)] != path]:
+        raise Refused(e.t("editor.in-use", names="、".join(names)))
+    e.put(path, None)
 
 
 def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:

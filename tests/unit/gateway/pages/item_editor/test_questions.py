@@ -1,0 +1,135 @@
+"""Questions and documents are entered by their words alone, and make a valid source."""
+
+import pytest
+
+from gateway.i18n import CATALOGUES
+from gateway.pages.item_editor import paste
+from gateway.pages.item_editor.conditions import OPERATIONS
+from gateway.pages.item_editor.question_fields import KINDS, KNOWN
+from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
+from services.cases.catalogue.source.questions import defaults
+from services.cases.catalogue.validation.item_rules import item_schema
+from tests.support.gateway.item_editor import FOOD_QUESTIONS, Drafts
+
+t = CATALOGUES["zh-Hans"]
+SHOP = {
+    "type": {"title": "业态", "choices": ["食品销售", "餐饮"]},
+    "area": {"title": "面积", "kind": "decimal"},
+    "last": {"title": "其余", "min": 2, "example": "一二三"},
+}
+
+
+@pytest.fixture
+def drafts():
+    return Drafts(asks={"店铺": SHOP}, documents={"plan": "平面图"})
+
+
+@pytest.mark.parametrize(
+    ("line", "question"),
+    [
+        ("1. 名称：____", {"title": "名称"}),
+        ("2\t联系人手机\t选填", {"title": "联系人手机", "kind": "phone", "optional": True}),
+        ("（3）注册资本（万元）", {"title": "注册资本", "kind": "amount", "unit": "万元"}),
+        ("2.5米以上的设备数量", {"title": "2.5米以上的设备数量", "kind": "number"}),
+        ("网络经营 □是 □否", {"title": "网络经营", "kind": "yes-no"}),
+        ("住所：按营业执照填写", {"title": "住所", "hint": "按营业执照填写"}),
+        ("业态\t销售\t餐饮", {"title": "业态", "choices": ["销售", "餐饮"]}),
+        (
+            "项目（多选）：散装（冷藏、冷冻）、其他",
+            {"title": "项目", "choices": ["散装（冷藏、冷冻）"], "several": True, "other": True},
+        ),
+    ],
+)
+def test_a_line_becomes_a_question(line, question):
+    found = paste.question_in(*paste.lines_of(line))
+    assert found | ({"choices": list(found["choices"].values())} if "choices" in found else {}) == question
+
+
+def test_a_pasted_form_is_valid_and_its_kinds_are_confirmed():
+    drafts = Drafts()
+    page = drafts.open("questions").paste("more", FOOD_QUESTIONS)
+    assert [len(each) for each in drafts.source["asks"].values()] == [10, 5, 12, 3, 1]
+    assert drafts.errors == []
+    code = list(drafts.source["asks"]["经营者"])[3]
+    page = page.send({f"confirm.{code}.kind": "long-text"}, do="confirm:done")
+    assert drafts.source["asks"]["经营者"][code] == {"title": "住所", "kind": "long-text"}
+    assert t("editor.confirm") not in page.html
+
+
+def test_too_long_a_paste_adds_nothing_and_stays_in_its_box(drafts):
+    page = drafts.open("questions").paste("more", "名称\n" * (MAX_PASTED + 1))
+    assert (drafts.revision, page.values["more:paste"][0].count("名称")) == (0, MAX_PASTED + 1)
+
+
+def test_the_largest_form_fits_into_a_post():
+    drafts = Drafts(asks={f"第{n}组": {f"a{n}": "名称", f"b{n}": "位置"} for n in range(29)})
+    page = drafts.open("questions").paste("more", "名称\n" * MAX_PASTED)
+    assert page.send(do="confirm:done").status == 200
+
+
+@pytest.mark.parametrize("group", GROUPS)
+def test_a_ready_group_is_valid(group):
+    drafts = Drafts()
+    drafts.open("questions").send(do=f"more:{group}")
+    assert (len(drafts.source["asks"]), drafts.get()["problems"]) == (1, [])
+
+
+def test_the_editor_offers_what_the_compiler_knows():
+    assert KINDS.keys() == {*defaults()["kinds"], *defaults()["implied_kinds"], *OPERATIONS}
+    assert set(KNOWN) == set(item_schema()["$defs"]["field"]["properties"]["x-known"]["enum"])
+
+
+@pytest.mark.slow
+def test_a_question_changes_to_every_kind(drafts):
+    page = drafts.open("questions", "question-last")
+    for kind in KINDS:
+        page = page.send({"question-last.last.kind": kind})
+        if kind == "choice":
+            page = page.send({"question-last.choices": "1. 甲\n2. 乙"})
+        elif kind == "rows":
+            page = page.paste("question-last", "名称")
+        elif kind in OPERATIONS:
+            page = page.send({"question-last.operand0": "area", "question-last.constant0": "2"})
+        assert (page.values["question-last.last.kind"], drafts.errors) == ([kind], [])
+
+
+def test_a_reworded_choice_keeps_its_code_and_another_one_does_not_get_it(drafts):
+    drafts.open("questions", "question-type").send({"question-type.choices": "餐饮服务\n单位食堂"})
+    choices = drafts.source["asks"]["店铺"]["type"]["choices"]
+    assert list(choices.values()) == ["餐饮服务", "单位食堂"]
+    assert choices.keys() & {"食品销售", "餐饮"} == {"餐饮"}
+
+
+def test_a_section_cannot_take_the_title_of_another(drafts):
+    page = drafts.open("questions").send(do="more:section").send({"section1-own.title": "店铺"})
+    assert (page.status, drafts.source["asks"]["店铺"]) == (422, SHOP)
+    page.send({"section1-own.title": "厨房", "section1-own.": '{"type": "餐饮"}'})
+    assert drafts.source["asks"]["厨房"] == {"if": {"type": "餐饮"}}
+
+
+def test_conditions_are_chosen_read_in_words_and_removed(drafts):
+    page = drafts.open("documents", "document-plan").send({"document-plan.if": '{"type": "餐饮"}'})
+    page = page.send({"document-plan.if": '{"area": {}}'}).send({"document-plan.if.area.from": "500"})
+    assert "仅当 业态 = 餐饮，且 面积 ≥ 500" in page.html
+    assert drafts.errors == []
+    page.send({"document-plan.if.type": [], "document-plan.if.area": []})
+    assert drafts.source["documents"] == {"plan": {"name": "平面图"}}
+
+
+@pytest.mark.parametrize("button", ["question-type:remove", "section0:remove"])
+def test_a_question_that_a_condition_needs_is_not_removed(button):
+    drafts = Drafts(asks={"店铺": SHOP}, documents={"plan": {"name": "平面图", "if": {"type": "餐饮"}}})
+    assert t("editor.in-use", names="平面图") in drafts.open("questions").send(do=button).html
+    assert drafts.revision == 0
+
+
+def test_documents_are_pasted_and_proofs_chosen_by_name(drafts):
+    page = drafts.open("documents", "document-plan").send({"document-plan.proof": "household-register"})
+    page.paste("documents", "1、申请表；\n\n2\t健康证\t非必要\t原件\t1份\n健康证")
+    assert list(drafts.source["documents"].values()) == [
+        {"name": "平面图", "proofs": ["household-register"]},
+        {"name": "申请表"},
+        {"name": "健康证", "hint": "原件 1份", "optional": True},
+        {"name": "健康证"},
+    ]
+    assert drafts.errors == []
