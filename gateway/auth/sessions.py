@@ -58,11 +58,12 @@ now."""
 ACTING = "onehall_acting"
 """The cookie with the id of the mandate by which the visitor acts for somebody. The id is no secret, since nobody else
 can use it."""
+WORK_COUNTS = "onehall_work"
 UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
-SESSION_COOKIES = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
+SESSION_COOKIES = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, WORK_COUNTS, NEW_TEXT_SIZE)
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
 KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)

@@ -18,6 +18,7 @@ SHEETS = (
     "onehall",
     "confirmation",
     "filing",
+    "staff",
     "staff-case",
     "counter",
     "kiosk",

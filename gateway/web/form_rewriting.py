@@ -45,7 +45,8 @@ class _Form(NamedTuple):
 
 def _forms(html: str) -> Iterator[_Form]:
     for tag in _FORM.finditer(html):
-        if 'method="post"' in tag[1]:
+        # the staff's search box is on every page, and is none of its forms
+        if 'method="post"' in tag[1] and "oh-topbar__search" not in tag[1]:
             content = html[tag.end() : html.find("</form>", tag.end())]
             if _FILLED_IN.search(content):
                 yield _Form(tag.start(), tag.end(), tag[1], tag[2], content)

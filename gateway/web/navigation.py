@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Final
+from functools import cache
+from typing import Final, NamedTuple
 
 from contracts.actors import Actor
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, Channel
@@ -10,25 +11,41 @@ from gateway.auth.sessions import Visitor
 
 COUNTER: Final = "/hall/"
 GUIDE: Final = "/help/staff"
-_AT_CASES: Final = frozenset({"clerk", "officer"})
+AT_CASES: Final = frozenset({"clerk", "officer"})
+
+
+class Link(NamedTuple):
+    """A link in the staff's sidebar. `title` is a key in the catalogues."""
+
+    group: str
+    path: str
+    title: str
+    icon: str
+
+
 _WORK: Final = (
-    ({"officer"}, "/work", "work.title"),
-    ({"clerk"}, COUNTER, "navigation.counter"),
-    ({"clerk", "officer"}, "/cases", "cases-filter.of-department"),
-    ({"officer"}, "/work/messages", "navigation.messages"),
-    ({"officer"}, "/department/texts", "navigation.texts"),
-    ({"officer"}, "/department/bulletins", "navigation.bulletins"),
-    ({"officer"}, "/department/letters", "letters.title"),
-    ({"supervisor"}, "/department/items", "opening.title"),
-    ({"operator"}, "/operator/staff", "operator.title"),
-    ({"operator"}, "/operator/city", "city.title"),
-    ({"operator"}, "/operator/texts", "texts.title"),
-    ({"operator"}, "/operator/checklist", "checklist.title"),
-    ({"auditor"}, "/auditor/", "auditor.title"),
+    ({"officer"}, Link("work", "/work", "work.title", "list-check")),
+    ({"clerk"}, Link("work", COUNTER, "navigation.counter", "user-check")),
+    ({"clerk", "officer"}, Link("work", "/cases", "cases-filter.of-department", "folders")),
+    ({"officer"}, Link("work", "/work/messages", "navigation.messages", "message")),
+    ({"officer"}, Link("work", "/work/rectifications", "rectification.list-title", "star")),
+    ({"officer"}, Link("work", "/work/evidence", "workplace.evidence", "certificate")),
+    ({"officer"}, Link("work", "/department/letters", "letters.title", "mail")),
+    ({"officer"}, Link("results", "/work/statistics", "workplace.statistics", "chart-bar")),
+    ({"supervisor"}, Link("results", "/work/mend", "mend.title", "bulb")),
+    ({"supervisor", "editor"}, Link("department", "/department/items", "opening.title", "forms")),
+    ({"officer"}, Link("department", "/department/texts", "navigation.texts", "blockquote")),
+    ({"officer"}, Link("department", "/department/bulletins", "navigation.bulletins", "speakerphone")),
+    ({"officer"}, Link("department", "/work/systems", "workplace.systems", "plug")),
+    ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
+    ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),
+    ({"operator"}, Link("platform", "/operator/city", "city.title", "map-pin")),
+    ({"operator"}, Link("platform", "/operator/texts", "texts.title", "send")),
+    ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),
+    ({"auditor"}, Link("platform", "/auditor/", "auditor.title", "eye")),
 )
-"""The work pages of staff, each with the roles that it is for, its path, and the key of its title. After signing in,
-staff see the first page for their roles. Somebody who is both officer and clerk begins with the worklist, because its
-cases have time limits."""
+"""The work pages of staff, each with the roles that it is for. After signing in, staff see the first page for their
+roles. Somebody who is both officer and clerk begins with the worklist, because its cases have time limits."""
 _OWN: Final = (("/cases", "cases.title"), ("/inbox", "inbox.title"))
 
 Entry = tuple[str, str]
@@ -40,20 +57,15 @@ def start_of(actor: Actor, *, has_hall: bool) -> str:
     if actor.has_role("operator"):
         # this path decides between the checklist and their first work page
         return "/operator/"
-    return next((path for path, _ in _work_of(actor, has_hall=has_hall)), "/")
+    return next((link.path for link in work_of(frozenset(actor.roles), has_hall=has_hall)), "/")
 
 
-def entries(channel: Channel, visitor: Visitor | None, *, is_acting: bool, has_hall: bool) -> list[Entry]:
-    """Return the links in the navigation. Staff first get their work pages, and then the pages that they have as
-    citizens."""
+def entries(channel: Channel, visitor: Visitor | None) -> list[Entry]:
+    """Return the links in the navigation of the citizens' frame."""
     if channel not in (WEB_CHANNEL, HALL_CHANNEL):
         cases = "hall.their-cases" if channel is VISIT_CHANNEL else "cases.title"
         return [(f"{channel.base}/", "home.link"), (f"{channel.base}/cases", cases)] if visitor else []
-    work = _work_of(visitor.actor, has_hall=has_hall) if visitor and not is_acting else []
-    if not work:
-        return [("/", "home.link"), *_OWN] if channel is WEB_CHANNEL else []
-    shown = {path for path, _ in work}
-    return [*work, ("/", "navigation.own"), *(entry for entry in _OWN if entry[0] not in shown)]
+    return [("/", "home.link"), *_OWN] if channel is WEB_CHANNEL else []
 
 
 def entry_of(page: str, shown: list[Entry]) -> str | None:
@@ -68,14 +80,13 @@ def guide_at(channel: Channel, visitor: Visitor | None) -> str:
     """Return the path of the guide for staff. It is empty for people who do not work on cases."""
     if channel in (HALL_CHANNEL, VISIT_CHANNEL):
         return f"{HALL_CHANNEL.base}{GUIDE}" if visitor else ""
-    is_staff = channel is WEB_CHANNEL and visitor is not None and not _AT_CASES.isdisjoint(visitor.actor.roles)
+    is_staff = channel is WEB_CHANNEL and visitor is not None and not AT_CASES.isdisjoint(visitor.actor.roles)
     return GUIDE if is_staff else ""
 
 
-def _work_of(actor: Actor, *, has_hall: bool) -> list[Entry]:
-    return [
-        (path, key) for roles, path, key in _WORK if not roles.isdisjoint(actor.roles) and (has_hall or path != COUNTER)
-    ]
+@cache
+def work_of(roles: frozenset[str], *, has_hall: bool) -> tuple[Link, ...]:
+    return tuple(link for needed, link in _WORK if needed & roles and (has_hall or link.path != COUNTER))
 
 
 def _is_below(page: str, entry: str) -> bool:

@@ -46,7 +46,14 @@ from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
 from gateway.rpc.client import rpc_of
 from gateway.settings import GatewaySettings
-from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, unread_badge
+from gateway.web import (
+    double_submit_guard,
+    form_recovery,
+    form_rewriting,
+    kiosk_idle_timeout,
+    unread_badge,
+    work_badges,
+)
 from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
@@ -55,6 +62,7 @@ from gateway.web.navigation import entries, entry_of, guide_at
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import code_for
 from gateway.web.redirects import page_of
+from gateway.web.sidebar import sidebar_of, work_links
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
@@ -103,6 +111,8 @@ class Page:
         self.unread: int | None = None
         """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
         (`gateway.web.unread_badge`)."""
+        self.work_counts: dict[str, int] = {}
+        """The counts for the staff's sidebar, if this page has new ones (`gateway.web.work_badges`)."""
         self.unsent: UnsentForm | None = None
         """A form that could not be sent, for example because the session had ended. This page fills it in again."""
         self.is_unseen = False
@@ -214,6 +224,7 @@ class Page:
         idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
         large = is_large(self.request, self.channel, self.visitor)
         branding = branding_of(self.request)
+        work = work_links(self)
         html = self._template(template).render(
             word=self.word,
             moment=partial(self.translate.moment, zone=zone),
@@ -221,13 +232,13 @@ class Page:
             channel_name=self.channel.name,
             phone_code=partial(code_for, self),
             base=self.channel.base,
-            navigation=entries(
-                self.channel, self.visitor, is_acting=self.acting is not None, has_hall=settings.has_hall
-            ),
+            navigation=entries(self.channel, self.visitor),
             entry_of=entry_of,
             staff_guide=guide_at(self.channel, self.visitor),
             unread=unread_badge.known(self),
             acting=self.acting,
+            sidebar=sidebar_of(self, work, template),
+            workplace=work[0].path if work else "",
             district=self.district,
             acting_item=self.translate.pick(self.acting.item_name) if self.acting else "",
             path=self.request.url.path,
@@ -275,6 +286,7 @@ class Page:
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
         unread_badge.remember(self, response)
+        work_badges.remember(self, response)
         self.district.remember(response)
         if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)

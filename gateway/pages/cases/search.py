@@ -36,7 +36,9 @@ async def show_search(page: ThisPage) -> Response:
 @router.post("")
 async def search(page: ThisPage) -> Response:
     _require_staff(page)
-    return await find(page, text_in(await page.form(), "id_number"))
+    posted = await page.form()
+    # the box in the staff's frame has a name of its own, because other forms of a page ask for an `id_number`, too
+    return await find(page, text_in(posted, "case_search") or text_in(posted, "id_number"))
 
 
 async def find(page: Page, text: str, otherwise: str | None = None) -> Response:

@@ -3,7 +3,6 @@ and the possible actions."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -37,7 +36,6 @@ from gateway.web.page import Page, text_in
 
 BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
 """The actions that the page's first button can have. It takes the first of them that is possible for the case."""
-_NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
 _SHOWN_AS: Final = {MEDIA_TYPES[kind]: "picture" for kind in PICTURES} | {MEDIA_TYPES[PDF]: "pdf"}
 
 
@@ -310,10 +308,9 @@ def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, An
         return {"from_list": {}, "list_at": "", "done": None}
     params = page.request.query_params
     from_list = worklist.list_in(params) or worklist.list_in(posted)
-    event, before = refusal_confirmation.EVENTS.get(params.get("did", "")), params.get("before", "")
     return {
         "section": "/work",
         "from_list": from_list,
         "list_at": worklist.url_of(from_list),
-        "done": {"event": event, "number": before} if event and _NUMBER.fullmatch(before) else None,
+        "done": worklist.just_decided(params),
     }

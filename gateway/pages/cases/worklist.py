@@ -17,9 +17,11 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ServiceUnavailable
 from contracts.regions import area_of
 from gateway.cache import TimedCache
-from gateway.pages.cases import approval_fields
+from gateway.pages.cases import approval_fields, refusal_confirmation
+from gateway.pages.cases.worklist_rows import rows_of
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, rating
+from gateway.web import work_badges
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/work")
@@ -36,8 +38,11 @@ IF_ANY = ("to-call", "to-confirm", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
 RETIRED = ("late",)
 """Names of worklists that have no tab any more. Old URLs may still contain them."""
+LIMIT, FILED = "limit", "filed"
+"""The two orders: the most urgent case first, or the newest."""
 MAX_COUNTED = 99
 COUNTS_SECONDS: Final = 5
+_NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
 _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
 
 
@@ -50,6 +55,7 @@ async def show_work(
     given: Annotated[int | None, Query(ge=0, le=1000)] = None,
     left: Annotated[int, Query(ge=0, le=1000)] = 0,
     answered: bool = False,
+    sort: Annotated[str, Query(max_length=20)] = LIMIT,
 ) -> Response:
     """Show the open cases that the department handles. Those that the officer can work on now are at the top.
 
@@ -57,7 +63,7 @@ async def show_work(
     say how many cases were just assigned, and how many were not. `answered` says that the officer has just given an
     opinion.
     """
-    return await _page(page, shown, cursor, assigned, given=given, left=left, has_answered=answered)
+    return await _page(page, shown, cursor, assigned, sort, given=given, left=left, has_answered=answered)
 
 
 async def _page(
@@ -65,36 +71,57 @@ async def _page(
     shown: str,
     cursor: str | None,
     assigned: str | None,
+    sort: str | None,
     status: int = 200,
     given: int | None = None,
     left: int = 0,
     has_answered: bool = False,
 ) -> Response:
-    chosen, me = shown if shown in SHOWN + RETIRED else SHOWN[0], page.signed_in
-    work, others = await asyncio.gather(
-        page.call(cases.list_work, chosen, cursor, PAGE_SIZE, me.name, assigned or None, me.username), _other_work(page)
-    )
-    known, zone = work.get("colleagues", []), page.request.app.state.zone
+    chosen = shown if shown in SHOWN + RETIRED else SHOWN[0]
+    (work, sort), others = await asyncio.gather(_list(page, chosen, cursor, assigned, sort), _other_work(page))
+    known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.request.app.state.zone
+    page.work_counts = work_badges.from_worklist(counts | others)
+    is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
     return page.render(
         "cases/worklist.html",
         status,
-        cases=work,
+        rows=rows_of(page, work["items"], is_open=is_open),
+        next_cursor=work["next"],
+        is_open=is_open,
         shown=chosen,
         cursor=cursor,
         assigned=assigned,
-        filters=_filters(work, chosen),
-        counts={name: _capped(count) for name, count in (work.get("counts", {}) | others).items()},
-        colleagues=[] if chosen in NOT_ASSIGNED else known,
+        sort=sort,
+        sorted_by={LIMIT: url_of(filters), FILED: url_of(filters | {"sort": FILED})},
+        tabs=[
+            (name, page.translate(f"work.shown-{name}"), _capped(counts.get(name, 0)))
+            for name in _filters(work, chosen)
+        ],
+        colleagues=known if is_open else [],
         owner=next((each for each in known if each["subject"] == assigned), None),
-        date_of=partial(page.translate.date_of, zone=zone),
         time_of=partial(page.translate.time_of, zone=zone),
-        from_list=list_in({"shown": chosen, "assigned": assigned or ""}),
+        from_list=list_in(filters | {"sort": sort}),
         given=given,
         left=left,
         has_answered=has_answered,
         just_granted=await approval_fields.just_granted(page),
+        done=just_decided(page.request.query_params),
         is_unticked=status != 200,
     )
+
+
+async def _list(
+    page: Page, shown: str, cursor: str | None, assigned: str | None, sort: str | None
+) -> tuple[dict[str, Any], str]:
+    """Return a page of the worklist, and the order that it has."""
+    name, username, assigned = page.signed_in.name, page.signed_in.username, assigned or None
+    if sort == FILED:
+        try:
+            return await page.call(cases.list_work, shown, cursor, PAGE_SIZE, name, assigned, username, FILED), FILED
+        except InternalError:
+            # during an upgrade, `cases` of release 0.4 does not know this order, nor its cursors
+            cursor = None
+    return await page.call(cases.list_work, shown, cursor, PAGE_SIZE, name, assigned, username), LIMIT
 
 
 def _filters(work: dict[str, Any], chosen: str) -> list[str]:
@@ -118,11 +145,12 @@ async def assign(page: ThisPage) -> Response:
     this page on."""
     posted = await page.form()
     shown, cursor, assigned = (text_in(posted, name)[:200] or None for name in ("shown", "cursor", "assigned"))
+    sort = text_in(posted, "sort")
     to = [str(each)[:64] for each in posted.getlist("to")]
     ticked = _versions_in(posted)
     if not to or not (ticked or "all" in posted):
-        return await _page(page, shown or SHOWN[0], cursor, assigned, 422)
-    position = {"shown": shown, "assigned": assigned, "cursor": cursor}
+        return await _page(page, shown or SHOWN[0], cursor, assigned, sort, 422)
+    position = {"shown": shown, "assigned": assigned, "cursor": cursor} | ({"sort": FILED} if sort == FILED else {})
     chosen = (None, position) if "all" in posted else (ticked,)
     done = await page.call(cases.assign_cases, to, *chosen)
     params = {"given": sum(done["given"].values()), "left": len(done["left"])}
@@ -186,17 +214,19 @@ async def redirect_to_next_case(page: Page, number: str, did: str, posted: FormD
     params = {"did": did, "before": number}
     if did in approval_fields.APPROVALS and any(text_in(posted, name) for name in approval_fields.names_in(posted)):
         params[approval_fields.CONFIRM] = "1"
-        if following is None:
-            return RedirectResponse(_with_query("/work", list_in(posted) | params), 303)
     return _redirect_to(following, list_in(posted), params)
 
 
 def _redirect_to(
     number: str | None, from_list: dict[str, str], params: Mapping[str, str] = MappingProxyType({})
 ) -> Response:
-    if number is None:
-        return RedirectResponse(url_of(from_list), 303)
-    return RedirectResponse(_with_query(f"/cases/{number}", {**from_list, **params}), 303)
+    return RedirectResponse(_with_query(f"/cases/{number}" if number else "/work", {**from_list, **params}), 303)
+
+
+def just_decided(params: Mapping[str, str]) -> dict[str, str] | None:
+    """Return the `event` and the case `number` of the decision from which `redirect_to_next_case` has led here."""
+    event, before = refusal_confirmation.EVENTS.get(params.get("did", "")), params.get("before", "")
+    return {"event": event, "number": before} if event and _NUMBER.fullmatch(before) else None
 
 
 def list_in(params: Mapping[str, Any] | FormData) -> dict[str, str]:
@@ -204,6 +234,7 @@ def list_in(params: Mapping[str, Any] | FormData) -> dict[str, str]:
     Without filters, the result is empty."""
     shown, assigned = str(params.get("shown", "")), str(params.get("assigned", ""))
     found = {"shown": shown} if shown in SHOWN[1:] + RETIRED else {}
+    found |= {"sort": FILED} if params.get("sort") == FILED else {}
     return found | ({"assigned": assigned} if _ACCOUNT.fullmatch(assigned) else {})
 
 

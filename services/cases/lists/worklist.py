@@ -4,6 +4,7 @@ Officers start their work from this list."""
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from typing import Any, Final
@@ -17,6 +18,7 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
 from services.cases import validation
+from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers, staff_departure
 from services.cases.consultations import queries as consultations
 from services.cases.consultations.store import FOR_ME
@@ -24,7 +26,7 @@ from services.cases.declarations.queries import list_to_check
 from services.cases.documents import outstanding_requests
 from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
-from services.cases.lists.filters import LIMIT, TURN, Filters
+from services.cases.lists.filters import FILED, LIMIT, SORTS, TURN, Filters
 from services.cases.lists.queries import is_date_and_number
 from services.cases.lists.store import Scope
 from services.cases.second_officer_confirmation.queries import list_waiting
@@ -108,6 +110,7 @@ def list_work(
     name: str | None,
     assigned: str | None = None,
     username: str | None = None,
+    sort: str | None = None,
 ) -> dict[str, Any]:
     """List the open cases that the actor's department handles, first those that the actor can work on now
     (`lists.turns`).
@@ -119,7 +122,7 @@ def list_work(
     officer waits for a colleague (`services.cases.second_officer_confirmation`). `opinions` has the cases on which the
     actor is asked for an opinion (`services.cases.consultations`). `done` is what the actor has done today
     (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they have
-    done.
+    done. If `sort` is `filed`, open cases are listed with the newest first.
 
     `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
     one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
@@ -131,7 +134,7 @@ def list_work(
     assignable_officers.save_name(tx, name, username)
     staff_departure.release_own_cases(tx)
     if shown not in NOT_OPEN:
-        return _list_open(tx, _filters_for(tx, shown or ALL, assigned), cursor, limit)
+        return _list_open(tx, _filters_for(tx, shown or ALL, assigned, sort), cursor, limit)
     if shown == TO_CHECK:
         response = list_to_check(tx, cursor, limit)
     elif shown == TO_CONFIRM:
@@ -166,7 +169,7 @@ def _extras_view(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> 
 def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple[list[str], str | None]:
     """Return the numbers of the open cases that a worklist shows, at most `limit`, and the cursor for the next request.
 
-    `among` has `shown`, `assigned` and `cursor` as in `list_work`.
+    `among` has `shown`, `assigned`, `sort` and `cursor` as in `list_work`.
     """
     shown, assigned = among.get("shown"), among.get("assigned")
     _require_filter(shown)
@@ -174,10 +177,15 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple
         raise InvalidInput(
             [validation.field_error("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])]
         )
-    list_filters, after = _filters_for(tx, shown or ALL, assigned), decode(among.get("cursor"), is_date_and_number)
+    list_filters = _filters_for(tx, shown or ALL, assigned, among.get("sort"))
+    after = _position(list_filters, among.get("cursor"))
     keys = store.list_keys(tx.session, _scope(tx), list_filters, None, after, limit + 1, skip=0)
-    listed = page(keys, limit, key=lambda key: key, view=lambda key: key.partition(" ")[2])
+    listed = page(keys, limit, key=lambda key: key, view=lambda key: key.rpartition(" ")[2])
     return listed["items"], listed["next"]
+
+
+def _position(list_filters: Filters, cursor: str | None) -> str | None:
+    return decode(cursor, is_case_number if list_filters.sort == FILED else is_date_and_number)
 
 
 def _require_filter(shown: object) -> None:
@@ -186,7 +194,7 @@ def _require_filter(shown: object) -> None:
 
 
 def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit: int | None) -> dict[str, Any]:
-    size, after = require_limit(limit), decode(cursor, is_date_and_number)
+    size, after = require_limit(limit), _position(list_filters, cursor)
     rows = store.list_cases(tx.session, _scope(tx), list_filters, None, after, size + 1)
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
     found = _load_extras(tx, rows[:size])
@@ -220,12 +228,14 @@ def _scope(tx: Transaction) -> Scope:
     return Scope({"department": tx.actor.department or ""}, tx.actor.hand, area_of(tx.actor))
 
 
-def _filters_for(tx: Transaction, shown: str, assigned: str | None) -> Filters:
+def _filters_for(tx: Transaction, shown: str, assigned: str | None, sort: str | None) -> Filters:
     """Return the filter for cases that the department handles now: its own that it has not passed on, and those passed
     to it."""
+    if sort is not None and sort not in SORTS:
+        raise InvalidInput([validation.field_error("/sort", "enum", list(SORTS))])
     assigned_to = {MINE: "me", FREE: "nobody"}
     stages = {LATE: DUE_SOON, PASSED: OVERDUE, ESCALATED: stage_of(SUPERVISOR, tx.rules)}
-    return Filters(
+    by_urgency = Filters(
         handler=tx.actor.department,
         assigned=assigned_to.get(shown),
         assignee=assigned,
@@ -236,6 +246,8 @@ def _filters_for(tx: Transaction, shown: str, assigned: str | None) -> Filters:
         sort=LIMIT if shown in (*stages, WAITING, TO_CALL) else TURN,
         today=day_of(tx.now),
     )
+    # only the other orders leave out closed cases by themselves
+    return replace(by_urgency, sort=FILED, status=by_urgency.status or ("open",)) if sort == FILED else by_urgency
 
 
 def require_officer(actor: Actor) -> None:

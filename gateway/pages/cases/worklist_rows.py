@@ -1,0 +1,78 @@
+"""The rows of the worklist's table, in words. Python makes them, because a template is slow to read 50 dicts."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from chassis.domain.case_responses import CaseRow
+from gateway.web.page import Page
+
+
+class Progress(NamedTuple):
+    """The cells of an open case. `urgency` is `late`, `now`, `paused` or empty."""
+
+    time_left: str
+    urgency: str
+    state: str
+    officer: str
+
+
+class Row(NamedTuple):
+    case: CaseRow
+    number: str
+    tick_label: str
+    item: str
+    filed: str
+    progress: Progress | None
+
+
+def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
+    """Return the rows. Only lists of open cases have the cells of `Progress`."""
+    t, zone = page.translate, page.request.app.state.zone
+    return [
+        Row(
+            case,
+            case["number"],
+            t("work.tick", number=case["number"]),
+            t.pick(case["item_name"]),
+            t.date_of(case["submitted_at"], zone),
+            _progress(page, case) if is_open else None,
+        )
+        for case in cases
+    ]
+
+
+def _progress(page: Page, case: CaseRow) -> Progress:
+    return Progress(*_time_left(page, case), _state(page, case), _officer(page, case))
+
+
+def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
+    t = page.translate
+    if appointment := case.get("appointment_on"):
+        return t("under-way.appointment", day=t.day(appointment)), ""
+    if case.get("needs_call"):
+        return t("call.title"), "now"
+    if case["status"] in ("correction_requested", "provisionally_accepted") or case.get("awaits_applicant"):
+        return t("work.awaits-applicant"), "paused"
+    days, state = case.get("working_days_left"), case["due"]["state"]
+    if state == "stopped" or days is None:
+        return t.office_word("due", "stopped" if state == "stopped" else "none"), "paused"
+    if state in ("overdue", "escalated"):
+        return t("work.days-late", days=-days) if days < 0 else t.office_word("due", state), "late"
+    return (t("work.due-today"), "now") if days <= 0 else (t("work.days-left", days=days), "")
+
+
+def _state(page: Page, case: CaseRow) -> str:
+    t, notes = page.translate, []
+    if lacking := case.get("lacking"):
+        notes.append(t("work.lacking", papers=lacking))
+    if ends_from := case.get("step_ends_from"):
+        notes.append(t("step.ends-from", day=t.day(ends_from)))
+    return " · ".join(notes) or t.office_word("status", case["status"])
+
+
+def _officer(page: Page, case: CaseRow) -> str:
+    assigned = case.get("assigned", "nobody")
+    if assigned == "me":
+        return page.translate("work.by-me")
+    return "" if assigned == "nobody" else case.get("assigned_name") or page.translate("work.by-colleague")
