@@ -45,8 +45,7 @@ class _Form(NamedTuple):
 
 def _forms(html: str) -> Iterator[_Form]:
     for tag in _FORM.finditer(html):
-        # the staff's search box is on every page, and is none of its forms
-        if 'method="post"' in tag[1] and "oh-topbar__search" not in tag[1]:
+        if 'method="post"' in tag[1]:
             content = html[tag.end() : html.find("</form>", tag.end())]
             if _FILLED_IN.search(content):
                 yield _Form(tag.start(), tag.end(), tag[1], tag[2], content)
@@ -82,7 +81,9 @@ def with_languages(html: str) -> str:
     if languages is None or not _LANGUAGE.search(languages[0]):
         # the page already has buttons, or no languages to choose from
         return html
-    forms = [form for form in _forms(html) if 'name="code"' not in form.content]
+    # the staff's search box is on every page, and is none of its forms
+    own_forms = (form for form in _forms(html) if "oh-topbar__search" not in form.attributes)
+    forms = [form for form in own_forms if 'name="code"' not in form.content]
     longest = max(forms, key=lambda form: len(_FILLED_IN.findall(form.content)), default=None)
     if longest is None or not (own := _OWN_BUTTON.search(longest.content)):
         return html

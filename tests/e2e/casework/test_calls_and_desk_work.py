@@ -53,7 +53,7 @@ def test_an_officer_finds_a_phone_callers_case_by_typing_one_number(browser, bas
     number = people.file().json()["number"]
     with working(browser, base, "officer", language, scripts=scripts) as officer:
         journey = InteractionCounter(officer)
-        journey.type(officer.locator("#id_number"), number)
+        journey.type(officer.locator("#case-search"), number)
         journey.enter()
         assert journey.cost == (1, 0, 1)
         expect(officer.locator("#callers")).to_be_in_viewport()

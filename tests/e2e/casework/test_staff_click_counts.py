@@ -26,7 +26,7 @@ def test_a_phone_number_finds_its_cases_in_one_page_with_no_click(browser, base,
     phone = str(PARTICULARS["citizen"].phone)
     with working(browser, base, "officer", language, scripts=scripts) as officer:
         journey = InteractionCounter(officer)
-        journey.type(officer.locator("#id_number"), phone)
+        journey.type(officer.locator("#case-search"), phone)
         journey.enter()
         assert journey.cost == (1, 0, 1)
         expect(officer.get_by_text(number).first).to_be_attached()
@@ -94,7 +94,7 @@ def test_the_first_work_page_shows_each_officers_workload(browser, base, officer
     with working(browser, base, "supervisor", language, scripts=scripts) as supervisor:
         supervisor.goto(f"/cases/{assigned_cases[0]}")
         journey = InteractionCounter(supervisor)
-        journey.follow(supervisor.locator(".oh-navigation a[href='/work']"))
+        journey.follow(supervisor.locator(".oh-sidebar a[href='/work']"))
         counts = row_of(supervisor, officers[0]).locator("td").all_inner_texts()
         assert journey.cost == (1, 1, 0)
         assert counts == [str(CASES), "0", "0"]

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 
 def name_of(page):
-    return page.locator(".oh-account a").first.inner_text().split(" · ")[0]
+    return page.locator(".oh-topbar a[href='/account/']").inner_text().split(" · ")[0]
 
 
 def test_two_officers_who_ask_for_the_next_case_get_two(browser, base, people, officers):  # noqa: F811
@@ -43,7 +43,7 @@ def test_keyboard_shortcuts_move_between_rows_and_can_be_switched_off(browser, b
         expect(officer.locator("input[name=case]:checked")).to_have_count(1)
         officer.keyboard.press("/")
         officer.keyboard.type("jx/")
-        expect(officer.locator("#id_number")).to_have_value("jx/")
+        expect(officer.locator("#case-search")).to_have_value("jx/")
         officer.locator("#work-keys input").uncheck()
         officer.reload()
         officer.keyboard.press("j")

@@ -802,7 +802,6 @@ def test_escalated_tab_is_shown_only_if_the_worklist_has_escalations() -> None:
     assert {path: count for path, count in tabs if count} == {
         "/work?shown=unassigned": "99+",
         "/work?shown=escalated": "3",
-        "/work/messages": "7",
     }
     rpc.answers["rating.get_work_counts"] = ServiceUnavailable("rating")
     rpc.answers["cases.list_work"] = page

@@ -33,7 +33,8 @@ def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
 
 
 @pytest.mark.parametrize(
-    ("following", "leads_to"), [(None, "/work?shown=mine"), (ServiceUnavailable("cases"), "/cases/OH-1?acted=1")]
+    ("following", "leads_to"),
+    [(None, "/work?shown=mine&did=accept&before=OH-1"), (ServiceUnavailable("cases"), "/cases/OH-1?acted=1")],
 )
 def test_without_a_next_case_there_is_the_list_or_the_case_itself(following: Any, leads_to: str) -> None:
     _, gateway = staff(take_next_work=following)
