@@ -93,7 +93,7 @@ def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[F
     for code in (each for each in earlier if each not in tests):
         title = _title(e, code, earlier)
         options |= {
-            json.dumps({code: value}): f"{title} = {text}" for value, text in _answers(e, earlier[code]).items()
+            json.dumps({code: value}, ensure_ascii=False): f"{title} = {text}" for value, text in _answers(e, earlier[code]).items()
         }
         if kind_of(earlier[code]) in (*NUMBERS, "date"):
             options[json.dumps({code: {}})] = f"{title} ≥ ≤ …"

@@ -107,7 +107,9 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
         if kind == "rows":
             card.cards = list(_questions(e, card.id, (*path, "rows"), earlier | {code: question}))
             card.actions = [_adding(e, (*path, "rows"))]
-        if any(e.is_open(each.id) for each in card.walk()):
+        if any(f"{each}-".startswith(f"{card.id}-") for each in e.opened):
+            # it stays open if another kind removes the column that was open
+            e.opened.append(card.id)
             card.fields = list(question_fields.fields(e, path, question, earlier))
             card.kept = question_fields.kept(e, path, question)
             if isinstance(choices := question.get("choices"), dict) and len(choices) <= _MAX_TRANSLATED_CHOICES:
