@@ -85,7 +85,7 @@ from contracts.events.handling import (
     WorkNotice,
     WorkShared,
 )
-from contracts.events.items import ItemChanged
+from contracts.events.items import ItemChanged, ItemReviewEnded
 from contracts.events.limits import CaseDueSoon, CaseEscalated, CaseLapsed, CaseLimitMoved, CaseOverdue
 from contracts.events.looks import DataViewed, LookAnswered, LookReported, OpinionViewed
 from contracts.events.messages import (
@@ -221,6 +221,7 @@ EVENTS: tuple[type[Event], ...] = (
     OpinionEnded,
     WorkAppointmentOff,
     ItemChanged,
+    ItemReviewEnded,
     CityAnnounced,
     RatingInvited,
     RatingReminded,
@@ -373,6 +374,7 @@ __all__ = [
     "EvidenceWithdrawn",
     "ItemChanged",
     "ItemEvent",
+    "ItemReviewEnded",
     "LookAnswered",
     "LookReported",
     "MessageAnswered",

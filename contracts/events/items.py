@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from contracts.events.base import ItemEvent
+from contracts.events.base import Event, ItemEvent
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,3 +29,23 @@ class ItemChanged(ItemEvent):
     @property
     def subject(self) -> str:
         return self.item
+
+
+@dataclass(frozen=True, slots=True)
+class ItemReviewEnded(Event):
+    """Tells `account` what has become of a change to a service item that they have written or approved. `outcome` is
+    `published`, `returned` or `failed`."""
+
+    type = "work.item-review-ended"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    item: str
+    outcome: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

@@ -109,6 +109,8 @@ from gateway.pages.home import about, hidden_recommendations, index, service_ite
 from gateway.pages.item_editor import documents as item_documents
 from gateway.pages.item_editor import preview as item_preview
 from gateway.pages.item_editor import questions as item_questions
+from gateway.pages.item_editor import review as item_review
+from gateway.pages.item_editor import versions as item_versions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
 from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
@@ -269,6 +271,8 @@ for page_router in CITY:
     _add(page_router)
 _add(item_preview.router)
 _add(item_opening.router)
+_add(item_review.router)
+_add(item_versions.router)
 _add(item_questions.router)
 _add(item_documents.router)
 _add(standard_texts.router)

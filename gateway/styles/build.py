@@ -26,6 +26,7 @@ SHEETS = (
     "mending",
     "item-preview",
     "statistics",
+    "item-review",
     "item-editor",
 )
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""

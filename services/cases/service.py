@@ -52,6 +52,7 @@ from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENC
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
 from services.cases.item_editing.preview import ItemPreview, get_preview
+from services.cases.item_editing.review.service import ItemReviewEntrypoints
 from services.cases.item_editing.service import ItemEditingEntrypoints
 from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
@@ -101,6 +102,7 @@ class CasesService(
     ConsultationEntrypoints,
     OpeningEntrypoints,
     ItemEditingEntrypoints,
+    ItemReviewEntrypoints,
     OverviewEntrypoints,
     ProgressEntrypoints,
     ApplicantContactEntrypoints,

@@ -28,6 +28,7 @@ from contracts.events import (
     CodeIssued,
     DraftEvent,
     DraftItemWithdrawn,
+    ItemReviewEnded,
     MessageEvent,
     RaterEvent,
     RectificationClosed,
@@ -162,6 +163,14 @@ def notify_of_shared(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, WorkShared):
         raise TypeError(f"{envelope.type} gives nobody several cases")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, str(event.count))
+    store.add_notification(session, notice, DEFAULT_CHANNELS)
+
+
+def notify_of_review(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, ItemReviewEnded):
+        raise TypeError(f"{envelope.type} ends no review")
+    notice = store.Notice(envelope.id, f"work.item-{event.outcome}", event.account, envelope.time, None, event.item)
     store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 

@@ -158,6 +158,8 @@ class Topic:
     def _page(self) -> str:
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
+        if self.event.startswith("work.item-"):
+            return f"department/items/{self.item}/review"
         return f"cases/{self.number}" if self.number else ""
 
     @property

@@ -627,6 +627,12 @@ CREATE TABLE history (
     dropped bigint NOT NULL
 );
 
+CREATE TABLE imported_guides (
+    code text NOT NULL,
+    newest json NOT NULL,
+    seen json NOT NULL
+);
+
 CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
@@ -1165,7 +1171,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0093');
+INSERT INTO alembic_version VALUES ('0094');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1325,6 +1331,9 @@ ALTER TABLE ONLY finished_releases
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY imported_guides
+    ADD CONSTRAINT imported_guides_pkey PRIMARY KEY (code);
 
 ALTER TABLE ONLY inbox_cursor
     ADD CONSTRAINT inbox_cursor_pkey PRIMARY KEY (source, subject);

@@ -59,7 +59,7 @@ def fields_of(event: str) -> tuple[str, ...]:
         return OF_AN_OVERDUE_RATING
     if event == ITEM_WITHDRAWN:
         return (*OF_A_DRAFT, "successor")
-    if event.startswith("draft.") or event == APPLY_NOW:
+    if event.startswith(("draft.", "work.item-")) or event == APPLY_NOW:
         return OF_A_DRAFT
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
     if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:

@@ -237,6 +237,27 @@ events:
 
       Open the case to read the question and the last day for the answer. One answer from your department is enough. The other department keeps the case.
 
+  work.item-published:
+    subject: "The change is published: {{ item }}"
+    body: |
+      The change to "{{ item }}" was approved and is published.
+
+      Open cases keep their version.
+
+  work.item-returned:
+    subject: "The change was returned: {{ item }}"
+    body: |
+      A colleague has returned the change to "{{ item }}".
+
+      Read why, correct it and submit it again.
+
+  work.item-failed:
+    subject: "The change was not published: {{ item }}"
+    body: |
+      The change to "{{ item }}" failed the last check, so nothing was published.
+
+      The draft is still there. Read why, correct it and submit it again.
+
   work.opinion-given:
     subject: "An opinion has arrived: {{ item }} ({{ number }})"
     body: |

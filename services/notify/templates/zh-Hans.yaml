@@ -232,6 +232,27 @@ events:
 
       问题和答复期限在办件页面上，由部门中任意一人答复即可。办件仍由对方部门办理。
 
+  work.item-published:
+    subject: "事项的修改已发布：{{ item }}"
+    body: |
+      “{{ item }}”的修改已通过审核并发布。
+
+      在办的办件仍按原来的版本办理。
+
+  work.item-returned:
+    subject: "事项的修改被退回：{{ item }}"
+    body: |
+      同事退回了“{{ item }}”的修改。
+
+      请查看退回原因，改好后重新提交。
+
+  work.item-failed:
+    subject: "事项的修改未能发布：{{ item }}"
+    body: |
+      “{{ item }}”的修改没有通过发布前的再次检查，因此没有发布。
+
+      草稿还在。请查看原因，改好后重新提交。
+
   work.opinion-given:
     subject: "征求的意见已有答复：{{ item }}（{{ number }}）"
     body: |

@@ -232,6 +232,27 @@ events:
 
       問題和答覆期限在辦件頁面上，由部門中任何一人答覆即可。辦件仍由對方部門辦理。
 
+  work.item-published:
+    subject: "事項的修改已發佈：{{ item }}"
+    body: |
+      「{{ item }}」的修改已通過審核併發布。
+
+      在辦的辦件仍按原來的版本辦理。
+
+  work.item-returned:
+    subject: "事項的修改被退回：{{ item }}"
+    body: |
+      同事退回了「{{ item }}」的修改。
+
+      請查看退回原因，改好後重新提交。
+
+  work.item-failed:
+    subject: "事項的修改未能發佈：{{ item }}"
+    body: |
+      「{{ item }}」的修改沒有通過發佈前的再次檢查，因此沒有發佈。
+
+      草稿還在。請查看原因，改好後重新提交。
+
   work.opinion-given:
     subject: "徵求的意見已有答覆：{{ item }}（{{ number }}）"
     body: |

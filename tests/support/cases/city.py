@@ -29,7 +29,7 @@ class Replica:
         self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
 
     @contextmanager
-    def _as_this_process(self) -> Iterator[None]:
+    def as_this_process(self) -> Iterator[None]:
         with pytest.MonkeyPatch.context() as patch:
             for module in (base, city_entrypoints):
                 for name, value in self._memory.items():
@@ -39,5 +39,5 @@ class Replica:
     def call(self, method: str, *arguments: Any, actor: Actor = ANONYMOUS, **options: Any) -> Any:
         worker = CasesService()
         worker.database, worker.settings, worker.caller = self.database, self.settings, actor
-        with self._as_this_process():
+        with self.as_this_process():
             return getattr(worker, method)(*arguments, **options)

@@ -104,6 +104,7 @@ KEY_PREFIXES = (
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
+    "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
     "doubt.", "receipt.handed-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import change_events, compatibility, store
+from services.cases.catalogue import change_events, compatibility, imported_guides, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
@@ -47,6 +47,7 @@ class Plan:
     current: Mapping[str, PublishedVersion]
     max_bulletins: int | None = None
     outcomes: dict[str, Outcome] = field(default_factory=dict)
+    guides: Mapping[str, Source] = field(default_factory=dict)
 
     @property
     def versions(self) -> dict[str, NewVersion]:
@@ -101,7 +102,7 @@ def plan_import(database: Database, sources: Sequence[Source], progress: Progres
             return MISSING_LIMIT
         return _next_version(source, code, before, IMPORT, online=online)
 
-    return _make_plan(database, by_code, decide, MAX_BULLETINS, progress)
+    return replace(_make_plan(database, by_code, decide, MAX_BULLETINS, progress), guides=by_code)
 
 
 def plan_opening(database: Database, codes: Iterable[str], *, online: bool, progress: Progress | None = None) -> Plan:
@@ -133,6 +134,24 @@ def plan_files(database: Database, files: Iterable[ItemFile]) -> Plan:
         return NewVersion(content, digest(content), FILE) if is_new else None
 
     return _make_plan(database, by_code, decide)
+
+
+def plan_edits(session: Session, sources: Iterable[Source]) -> Plan:
+    """Plan to publish a few sources from the editor. The caller checks them across items. Raise `BrokenCatalogue`."""
+    by_code = {
+        code: {key: value for key, value in source.items() if key != "version"}
+        for source in sources
+        for code in split_by_region(source)
+    }
+
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+        return _outcome_of_source(by_code[code], code, before, stored)
+
+    plan = Plan(decide, store.load_published_versions(session))
+    if errors := plan.add(by_code, store.load_sources(session, by_code)):
+        raise BrokenCatalogue(errors)
+    compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
+    return plan
 
 
 def _outcome_of_source(source: Source, code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
@@ -181,6 +200,8 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
         if errors := plan.add(stale, store.load_sources(session, stale)):
             raise BrokenCatalogue(errors)
         _require_valid_together(session, plan)
+    edited = (code for code, reason in plan.skipped.items() if reason == EDITED)
+    imported_guides.save(session, {code: plan.guides[code] for code in edited})
     if versions := plan.versions:
         if plan.max_bulletins != 0:
             change_events.emit(session, [each.description for each in versions.values()], current, plan.max_bulletins)

@@ -540,6 +540,21 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "檔案裏已經沒有 {code}，但它仍然有效；要下線請執行 onehall catalogue withdraw {code}",
         "{code} is no longer in the file, but stays published until: onehall catalogue withdraw {code}",
     ),
+    "edit-withdrawn": (
+        "这个事项已经下线，请部门负责人先在历史版本页面重新上线",
+        "這個事項已經下線，請部門負責人先在歷史版本頁面重新上線",
+        "this service is withdrawn; a supervisor first has to restore it on the page of its versions",
+    ),
+    "edit-outdated": (
+        "提交以后，这个事项另有更新，请看过差异后重新提交",
+        "提交以後，這個事項另有更新，請看過差異後重新提交",
+        "the service was updated after the draft was submitted; read the difference and submit it again",
+    ),
+    "edit-foreign": (
+        "这属于其他部门，只能由运维人员设置",
+        "這屬於其他部門，只能由運維人員設置",
+        "this belongs to another department, so only operators can set it",
+    ),
     "stays-withdrawn": (
         "{code} 已经下线，没有改动；请先执行 onehall catalogue restore {code}",
         "{code} 已經下線，沒有改動；請先執行 onehall catalogue restore {code}",

@@ -1,0 +1,240 @@
+"""The difference between two descriptions of an item, in words.
+
+Both become outlines, which are compared key by key. A key without a translation is shown as it is, so nothing that
+applicants or officers would notice is hidden from the reviewer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from contracts.questions import Document, Form, Question
+from contracts.questions.conditions import Condition
+from contracts.questions.question import questions_of
+from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
+
+Description = Mapping[str, Any]
+
+_FIRST: Final = ("name", "kind", "required", "fee", "promised_days", "statutory_days", "form", "documents", "steps")
+_OF_ITEM: Final = ("code", "version", "example", "layout", "generated", "withdrawn", "service", "department_name")
+_OF_QUESTION: Final = ("type", "format", "items", "enum", "uniqueItems", "x-kind", "x-title", "x-labels", "x-required")
+_OF_CONDITION: Final = ("x-show-if", "x-show-within", "only_if", "only_within", "required_then")
+"""The keys that an outline leaves out, because they are derived or it words them otherwise."""
+_FAMILIES: Final = {
+    **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
+    "channels": "channel",
+    "themes": "theme",
+    "role": "step-role",
+    "scope": "scope-of",
+    "actions": "action",
+    "authority": "department",
+    "delegates": "department",
+    "regions": "region",
+}
+"""The keys whose values have translations elsewhere."""
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """`before` is empty for something new, and `after` for something that is gone."""
+
+    label: str
+    before: str
+    after: str
+    is_translation: bool = False
+
+
+class _Entries(dict[str, Any]):
+    """Things that have a `name` and an order, by their codes."""
+
+
+def list_changes(before: Description, after: Description, names: Description, translate: Catalogue) -> list[Change]:
+    """`names` has the names of the items and of the kinds of documents that the descriptions refer to."""
+    known = dict(names)
+    for each in (before, after):
+        known |= {entry["code"]: entry["name"] for key in ("steps", "documents") for entry in each.get(key, ())}
+        known |= {name: question.title for name, question in Form.of(each).questions.items()}
+    words = _Words(translate, known)
+    return list(words.compare(words.outline(before), words.outline(after), (), ""))
+
+
+def list_new_data(before: Description, after: Description) -> list[tuple[Mapping[str, str], bool]]:
+    """Return the name of each question and document that is new or newly required, and whether its kind identifies a
+    person. Any answer may be personal, so none is left out."""
+    old = {key: is_required for key, _, is_required in _asked(before)}
+    return [
+        (name, key[1] in ("id-number", "bank-card", "phone", "email"))
+        for key, name, is_required in _asked(after)
+        if key not in old or is_required > old[key]
+    ]
+
+
+def list_dropped_checks(before: Description, after: Description) -> list[Mapping[str, str]]:
+    """Return the names of the ID numbers and identity documents that are no longer demanded as they were."""
+
+    def checks(item: Description) -> dict[str, Mapping[str, str]]:
+        form = Form.of(item)
+        numbers = (each for each in form.questions.values() if each.kind == "id-number" and each.is_required)
+        found = {f"{each.name} {each.schema.get('x-known')} {each.asked_if}": each.title for each in numbers}
+        return found | {
+            f"{each.code} {each.asked_if} {each.described.get('may_be_declared', False)}": each.described["name"]
+            for each in form.documents
+            if each.is_required and "resident-identity-card" in each.described["proofs"]
+        }
+
+    kept = checks(after)
+    return [name for key, name in checks(before).items() if key not in kept]
+
+
+def _asked(item: Description) -> Iterator[tuple[tuple[str, str], Mapping[str, str], bool]]:
+    form = Form.of(item)
+    for question in form.questions.values():
+        for each in question.columns.values() or [question]:
+            if not each.computed:
+                is_required = each.is_required or bool(each.requirements)
+                yield (f"{question.name}.{each.name}", each.kind), each.title, is_required
+    for document in form.documents:
+        yield (document.code, "document"), document.described["name"], document.is_required
+
+
+@dataclass(frozen=True, slots=True)
+class _Words:
+    translate: Catalogue
+    names: Description
+
+    def outline(self, item: Description) -> dict[str, Any]:
+        if not item:
+            return {"result": {}}
+        form = Form.of(item)
+        outline = {"assurance": 1} | _without(item, *_OF_ITEM)
+        outline["form"] = self._questions(form.questions, form)
+        for section in item.get("layout", ()):
+            for name in section["fields"]:
+                outline["form"][name]["section"] = section["title"]
+        outline["documents"] = _Entries({each.code: self._document(each, form) for each in form.documents})
+        outline["steps"] = _Entries({each["code"]: self._with_form(each, "form") for each in item.get("steps", ())})
+        outline["result"] = self._with_form(item.get("result", {}), "granted") | {"code": _certificate_of(item)}
+        outline["result"]["shape"] = outline["result"].pop("form", None)
+        papers = item.get("papers", {})
+        outline["papers"] = _Entries({code: each for code, each in papers.items() if len(each) > 1})
+        parts = item.get("parts", ())
+        outline["parts"] = _Entries({each["item"]: {"name": each["item"]} | _without(each, "item") for each in parts})
+        answers = [{"name": each["question"], "answer": each["answer"]} for each in item.get("questions", ())]
+        outline["questions"] = _Entries({each["name"].get(DEFAULT): each for each in answers})
+        if fee := item.get("fee"):
+            plain = (f"{float(fee['amount']):.12g}元",) if float(fee["amount"]) else ("不收费", "免费")
+            is_stated = fee["text"].get(DEFAULT) in plain
+            amount = "" if is_stated else f" (¥{fee['amount']})"
+            outline |= {"fee": {tag: text + amount for tag, text in fee["text"].items()}, "per": fee.get("per")}
+        return outline
+
+    def _with_form(self, part: Description, key: str) -> dict[str, Any]:
+        questions = questions_of(part.get(key, {}))
+        return _without(part, "code", key) | {"granted": self._questions(questions, Form(questions))}
+
+    def _questions(self, questions: Mapping[str, Question], form: Form) -> _Entries:
+        entries = _Entries()
+        for name, each in questions.items():
+            entries[name] = _without(
+                each.schema, *_OF_QUESTION, *_OF_CONDITION, "maxLength" if each.choices else ""
+            ) | {
+                "name": each.title,
+                "kind": self.translate.word("item-value", each.kind),
+                "required": each.is_required or bool(each.asked_if and each.requirements),
+                "if": self._condition(each.asked_if, form),
+                "needed-if": self._condition(each.needed_if, form),
+                "choices": _Entries(
+                    {str(value): {"name": _label(each, value)} for value in each.choices if each.kind != "yes-no"}
+                ),
+                "columns": self._questions(each.columns, Form({**form.questions, **each.columns})),
+            }
+        return entries
+
+    def _document(self, document: Document, form: Form) -> dict[str, Any]:
+        own = {"required": document.is_required, "if": self._condition(document.asked_if, form)}
+        # the compiler derives these kinds from the document's name
+        proofs = [each for each in document.described["proofs"] if not each.startswith("paper-")]
+        return _without(document.described, "code", *_OF_CONDITION) | own | {"proofs": proofs}
+
+    def _condition(self, condition: Condition, form: Form) -> dict[str, Any]:
+        chosen = condition.one_of.items()
+        return {**condition.within, **{key: [_label(form.question(key), each) for each in of] for key, of in chosen}}
+
+    def compare(self, old: Any, new: Any, labels: tuple[str, ...], key: str) -> Iterator[Change]:
+        label = " › ".join(labels)
+        if isinstance(old, _Entries) or isinstance(new, _Entries):
+            yield from self._compare_entries(old or {}, new or {}, labels)
+        elif _is_text(old) and _is_text(new):
+            yield from self._compare_texts(old, new, label)
+        elif isinstance(old, dict) and isinstance(new, dict):
+            for inner in _in_order(old | new):
+                yield from self.compare(old.get(inner), new.get(inner), (*labels, self._key(inner)), inner)
+        elif old != new and (self.text(old, key) or self.text(new, key)):
+            yield Change(label, self.text(old, key), self.text(new, key))
+
+    def _compare_texts(self, old: Description, new: Description, label: str) -> Iterator[Change]:
+        for tag, language in LANGUAGES.items():
+            texts = [self.text(each.get(tag), "") for each in (old, new)]
+            if texts[0] != texts[1] and tag == DEFAULT:
+                yield Change(label, texts[0], texts[1])
+            elif texts[0] != texts[1] and new.get(tag) != new.get(DEFAULT):
+                yield Change(f"{label} ({language})", texts[0], texts[1], is_translation=True)
+
+    def _compare_entries(self, old: Description, new: Description, labels: tuple[str, ...]) -> Iterator[Change]:
+        for code, entry in {**old, **new}.items():
+            name = self.text(entry["name"], "")
+            if code in old and code in new:
+                yield from self.compare(old[code], entry, (*labels, name), "")
+            else:
+                yield Change(" › ".join(labels), name if code in old else "", "" if code in old else self._entry(entry))
+        orders = [[new[code]["name"] for code in each if code in old and code in new] for each in (old, new)]
+        yield from self.compare(orders[0], orders[1], (*labels, self._key("order")), "")
+
+    def _entry(self, entry: Description) -> str:
+        name, details = self.text(entry["name"], ""), self.text(_without(entry, "name", "pattern", "minLength"), "")
+        return self.translate("review.entry", name=name, details=details) if details else name
+
+    def _key(self, key: str) -> str:
+        if key in self.names and f"item-key.{key}" not in self.translate:
+            return self.translate.pick(self.names[key])
+        return self.translate.word("item-key", key)
+
+    def text(self, value: Any, key: str) -> str:
+        comma, semicolon, colon = (", ", "; ", ": ") if self.translate.language == "en" else ("、", "；", "：")
+        match value:
+            case None:
+                return ""
+            case _Entries():
+                return comma.join(map(self._entry, value.values()))
+            case list():
+                return comma.join(self.text(each, key) for each in value)
+            case dict() if _is_text(value):
+                return self.text(value.get(DEFAULT), "")
+            case dict():
+                texts = ((self._key(inner), self.text(value[inner], inner)) for inner in _in_order(value))
+                return semicolon.join(f"{label}{colon}{text}" for label, text in texts if text)
+            case _ if value in self.names and key not in _FAMILIES:
+                return self.translate.pick(self.names[value])
+        return self.translate.word(_FAMILIES.get(key, "item-value"), value)
+
+
+def _certificate_of(item: Description) -> str | None:
+    return item["result"]["code"] if item.get("result", {}).get("electronic") else None
+
+
+def _label(question: Question | None, value: Any) -> Any:
+    return question.schema.get("x-labels", {}).get(str(value), value) if question else value
+
+
+def _is_text(value: Any) -> bool:
+    return isinstance(value, dict) and DEFAULT in value
+
+
+def _in_order(part: Description) -> list[str]:
+    return [*(key for key in _FIRST if key in part), *sorted(part.keys() - _FIRST)]
+
+
+def _without(part: Description, *keys: str) -> dict[str, Any]:
+    return {key: value for key, value in part.items() if key not in keys}

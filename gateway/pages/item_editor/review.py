@@ -1,0 +1,88 @@
+"""The page on which an editor submits a draft, and a colleague reads what it changes and publishes it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, TextChanged
+from contracts.item_review import MAX_REASON, Comparison, Names
+from gateway.pages.item_editor.difference import Change, list_changes, list_dropped_checks, list_new_data
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/department/items/{code:code}/review")
+
+Number = Annotated[int, Query(ge=0, lt=2**31)]
+_FAULTS: Final = {"range": "review.day-range", "upgrade": "review.day-upgrade"}
+
+
+@router.get("")
+async def show_item_review(page: ThisPage, code: str, published: bool = False) -> Response:
+    return await _show(page, code, FormData(), is_published=published)
+
+
+@router.post("")
+async def review_item(page: ThisPage, code: str, revision: Number = 0) -> Response:
+    posted, here = await page.form(), f"/department/items/{code}/review"
+    if seen := text_in(posted, "seen"):
+        await page.call_as_oneself(cases.mark_item_guide_seen, code, seen)
+        return RedirectResponse(here, 303)
+    action, day, reason = (text_in(posted, name) for name in ("do", "day", "reason"))
+    try:
+        status = await page.call_as_oneself(cases.review_item_draft, code, action, revision, day, reason)
+    except TextChanged:
+        return await _show(page, code, posted, 409, ("#changes", page.translate("review.changed")))
+    except InvalidInput as invalid:
+        fault = invalid.faults[0]
+        message = page.translate(_FAULTS.get(fault["rule"], "review.reason-needed"), most=MAX_REASON)
+        return await _show(page, code, posted, 422, (fault["pointer"].replace("/", "#"), message))
+    return RedirectResponse(here + ("?published=1" if status == "unchanged" else ""), 303)
+
+
+async def _show(
+    page: Page,
+    code: str,
+    typed: FormData,
+    status: int = 200,
+    fault: tuple[str, str] | None = None,
+    *,
+    is_published: bool = False,
+) -> Response:
+    review = await page.call_as_oneself(cases.get_item_review, code)
+    pairs, pick = [(each["before"], each["after"]) for each in review["items"]], page.translate.pick
+    levels = {(before.get("assurance", 1), after.get("assurance", 1)) for before, after in pairs}
+    return page.render(
+        "item_editor/review.html",
+        status,
+        review=review,
+        draft=review["draft"],
+        code=review["draft"]["code"],
+        changes=_by_regions(page, review["items"], review["names"]),
+        meanwhile=_by_regions(page, review["meanwhile"], review["names"]),
+        guide=_by_regions(page, [review["guide"]] if review["guide"] else [], review["names"]),
+        new_data={pick(name): identifies for pair in pairs for name, identifies in list_new_data(*pair)},
+        dropped_checks=dict.fromkeys(pick(name) for pair in pairs for name in list_dropped_checks(*pair)),
+        lower_levels=sorted((before, after) for before, after in levels if after < before),
+        stays_closed=bool(pairs) and not any(after["online"] for _, after in pairs),
+        is_published=is_published,
+        typed=typed,
+        fault=fault,
+        max_reason=MAX_REASON,
+    )
+
+
+def _by_regions(page: Page, items: Sequence[Comparison], names: Names) -> dict[tuple[str, ...], list[Change]]:
+    """Name each change once, under the regions that it concerns. What concerns all of them has none."""
+    regions: dict[Change, list[str]] = {}
+    for each in items:
+        for change in dict.fromkeys(list_changes(each["before"], each["after"], names, page.translate)):
+            regions.setdefault(change, []).append(each["after"]["region"])
+    groups: dict[tuple[str, ...], list[Change]] = {}
+    for change, concerned in regions.items():
+        groups.setdefault(tuple(concerned) if len(concerned) < len(items) else (), []).append(change)
+    return dict(sorted(groups.items()))

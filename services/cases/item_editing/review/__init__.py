@@ -1,0 +1,1 @@
+"""Reviews and publishes the drafts of service items, and brings earlier versions back."""

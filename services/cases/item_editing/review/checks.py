@@ -1,0 +1,75 @@
+"""Checks drafts against the whole catalogue: when they are submitted, approved and published."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Sequence
+
+from contracts.item_editing import Problem
+from services.cases.catalogue import compatibility
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.publishing import Plan, plan_edits
+from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.item_editing import queries
+from services.cases.item_editing.problems import as_problems, problems_across
+from services.cases.item_editing.review.domain import Review
+from services.cases.item_editing.store import Draft, as_json
+from services.cases.transaction import Transaction
+
+
+def basis_of(tx: Transaction, draft: Draft) -> str:
+    """Opening and closing add versions, but leave the source, and so an approval, as it is."""
+    published = queries.published(tx, draft.code)
+    return hashlib.sha256(as_json(published.source if published else None).encode()).hexdigest()
+
+
+def has_errors(problems: Sequence[Problem]) -> bool:
+    return not all(each["is_warning"] for each in problems)
+
+
+def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[Problem]]:
+    """Return the plan that publishes these drafts, unless they have errors, and their errors and warnings. The
+    catalogue must be locked."""
+    # the catalogue in memory may be a moment behind
+    published = {code: tx.item(code, version) for code, version in catalogue_store.list_published(tx.session)}
+    sources = [each.source for each in drafts]
+    found = problems_across(sources, [each.description for each in published.values()])
+    problems = [each for of_source in found.values() for each in of_source]
+    if has_errors(problems):
+        return None, problems
+    try:
+        plan = plan_edits(tx.session, sources)
+    except BrokenCatalogue as broken:
+        return None, as_problems(sources[0], broken.errors)
+    new = [each.description for each in plan.versions.values()]
+    errors = [error for each in new for error in _errors_of_ownership(ServiceItem(each), published)]
+    for draft in drafts:
+        if split_by_region(draft.source).keys() <= plan.skipped.keys():
+            errors.append(item_error(draft.code, "", "edit-withdrawn"))
+        elif draft.status != "draft" and Review.of(draft).basis not in ("", basis_of(tx, draft)):
+            errors.append(item_error(draft.code, "", "edit-outdated"))
+    if errors:
+        return None, as_problems(sources[0], errors)
+    warnings = as_problems(sources[0], compatibility.array_warnings(tx.session, new, tx.now))
+    return plan, [*problems, *(each | {"is_warning": True} for each in warnings)]
+
+
+def _errors_of_ownership(item: ServiceItem, published: dict[str, ServiceItem]) -> Iterator[ItemError]:
+    """Only operators let a department take over what is another's: an item, a kind of result, or an authority."""
+    before = published.get(item.code, item)
+    if (before.department, before.region) != (item.department, item.region):
+        yield item_error(item.code, "$.code", "twice", code=item.code)
+    kind = _result_of(item)
+    issuers = {each.department for each in published.values() if kind and _result_of(each) == kind}
+    if issuers and item.department not in issuers:
+        yield item_error(item.code, "$.result.code", "edit-foreign")
+    authorities = {each.authority for each in published.values() if each.department == item.department}
+    if item.authority not in {item.department, *authorities}:
+        yield item_error(item.code, "$.authority", "edit-foreign")
+
+
+def _result_of(item: ServiceItem) -> str:
+    return str(item.description.get("result", {}).get("code", ""))

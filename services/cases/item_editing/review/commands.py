@@ -1,0 +1,145 @@
+"""Submits, returns, approves and publishes drafts.
+
+Each command locks the catalogue before any draft, so two that touch the same drafts cannot deadlock.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Sequence
+from dataclasses import asdict, replace
+from datetime import date
+from typing import Final
+
+from chassis.db import change_log, finished_releases, job_scheduler
+from chassis.domain.working_days import day_of, start_of
+from chassis.messaging import outbox
+from contracts import typed
+from contracts.errors import InvalidInput, NotPermitted, TextChanged
+from contracts.events import ItemReviewEnded
+from contracts.item_editing import Problem, Status
+from contracts.item_review import MAX_DAYS_AHEAD, MAX_REASON
+from services.cases.catalogue import imported_guides
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.source import publishing
+from services.cases.item_editing import queries
+from services.cases.item_editing import store as drafts
+from services.cases.item_editing.review import checks, together
+from services.cases.item_editing.review.domain import Review
+from services.cases.item_editing.review.queries import list_actions, require_readable
+from services.cases.item_editing.store import Draft
+from services.cases.transaction import Transaction
+from services.cases.validation import field_error, require_text
+
+PUBLISH: Final = "item.publish"
+_RELEASE: Final = "0.5"
+"""The release that has brought `ItemReviewEnded`."""
+_STATUSES: Final = {"submit": ("draft",), "approve": ("submitted",)}
+
+
+def review_draft(tx: Transaction, code: str, action: str, revision: int, day: str = "", reason: str = "") -> Status:
+    """Act on the revision that the actor has read, and return the draft's new status. A draft that fails its check is
+    a `draft` again, and its review has the problems."""
+    code = require_readable(tx, code).code
+    catalogue_store.lock(tx.session)
+    drafts.lock(tx.session, code)
+    draft = queries.find(tx, code)
+    if revision != draft.revision or draft.status not in _STATUSES.get(action, drafts.IN_REVIEW):
+        raise TextChanged("item", code, draft.revision)
+    if action not in list_actions(tx, draft, queries.published(tx, code)):
+        raise NotPermitted("review_items")
+    match action:
+        case "submit":
+            _submit(tx, draft, _require_day(tx, day))
+        case "approve":
+            _approve(tx, draft, _require_day(tx, day))
+        case "return":
+            if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
+                raise InvalidInput([field_error("/reason", "required", True)])
+            _end(tx, draft, "returned", reason=cleaned)
+        case _:
+            drafts.set_status(tx.session, code, "draft")
+    stored = drafts.load(tx.session, code)
+    return stored.status if stored else "unchanged"
+
+
+def publish_if_ready(tx: Transaction, code: str) -> None:
+    """Check an approved draft again. Publish it with its companions if all are approved, agreed to and due."""
+    catalogue_store.lock(tx.session)
+    drafts.lock(tx.session, code)
+    draft = drafts.load(tx.session, code)
+    if draft is None or draft.status != "approved":
+        return
+    for each in together.companions(tx, draft):
+        drafts.lock(tx.session, each.code)
+    group = [draft, *together.companions(tx, draft)]
+    plan, problems = checks.check(tx, group)
+    if plan is None:
+        for each in (each for each in group if each.status == "approved"):
+            _end(tx, each, "failed", problems=problems)
+    elif all(_is_ready(tx, each) for each in group):
+        publishing.apply(tx.session, plan, tx.now)
+        for each in group:
+            review = Review.of(each)
+            what = f"published as edited by {', '.join(each.authors)}"
+            change_log.record(tx.session, "item", each.code, what, review.approved_by or tx.actor.subject)
+            drafts.close(tx.session, each.code)
+            _notify(tx, each, review, "published")
+
+
+def mark_guide_seen(tx: Transaction, code: str, digest: str) -> None:
+    imported_guides.mark_seen(tx.session, queries.require_own(tx, code).code, require_text(digest, "/digest", 32) or "")
+
+
+def _submit(tx: Transaction, draft: Draft, day: str) -> None:
+    with tx.session.begin_nested() as proposals:
+        together.prepare(tx, draft)
+        plan, problems = checks.check(tx, [draft, *together.companions(tx, draft)])
+        if plan is None:
+            proposals.rollback()
+    review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
+    drafts.set_status(tx.session, draft.code, "submitted" if plan else "draft", asdict(review))
+
+
+def _approve(tx: Transaction, draft: Draft, day: str) -> None:
+    review = Review.of(draft)
+    basis = review.basis or checks.basis_of(tx, draft)
+    review = replace(review, basis=basis, approved_by=tx.actor.subject, publish_on=day)
+    drafts.set_status(tx.session, draft.code, "approved", asdict(review))
+    if day:
+        # it is never cancelled: if the approval has ended by then, the job finds nothing to do
+        due_at = start_of(date.fromisoformat(day))
+        job_scheduler.at(tx.session, due_at, PUBLISH, f"{draft.code} {day}", {"code": draft.code})
+    publish_if_ready(tx, draft.code)
+
+
+def _is_ready(tx: Transaction, draft: Draft) -> bool:
+    is_due = Review.of(draft).publish_on <= day_of(tx.now).isoformat()
+    return draft.status == "approved" and is_due and not together.awaited(tx, draft)
+
+
+def _end(tx: Transaction, draft: Draft, outcome: str, *, reason: str = "", problems: Sequence[Problem] = ()) -> None:
+    review = replace(Review.of(draft), ended=outcome, reason=reason, problems=problems)
+    drafts.set_status(tx.session, draft.code, "draft", asdict(review))
+    _notify(tx, draft, review, outcome)
+
+
+def _notify(tx: Transaction, draft: Draft, review: Review, outcome: str) -> None:
+    if finished_releases.is_finished(tx.session, _RELEASE):
+        for account in dict.fromkeys([*draft.authors, review.submitted_by, review.approved_by]):
+            if account and account != tx.actor.subject:
+                event = ItemReviewEnded(str(uuid.uuid4()), account, draft.code, outcome)
+                outbox.add(tx.session, event, sequence=1, actor=tx.actor)
+
+
+def _require_day(tx: Transaction, written: str) -> str:
+    """Return an empty text for no day and for today, which both mean now."""
+    if not written:
+        return ""
+    day, today = date.fromisoformat(typed.day(written) or "0001-01-01"), day_of(tx.now)
+    if not 0 <= (day - today).days <= MAX_DAYS_AHEAD:
+        raise InvalidInput([field_error("/day", "range", MAX_DAYS_AHEAD)])
+    if day > today and not finished_releases.is_finished(tx.session, _RELEASE):
+        # nobody could be notified if it failed on its day
+        raise InvalidInput([field_error("/day", "upgrade", _RELEASE)])
+    return day.isoformat() if day > today else ""

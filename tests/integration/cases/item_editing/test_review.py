@@ -1,0 +1,284 @@
+"""A colleague reviews and publishes an edited item, on the real pages with the real service."""
+
+import json
+import re
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import finished_releases
+from chassis.domain.working_days import day_of
+from chassis.util import clock
+from contracts.actors import Actor
+from contracts.errors import ItemNotOnline, NotFound, NotPermitted, TextChanged
+from services.cases.catalogue import store, yaml_loader
+from services.cases.catalogue.publishing import seed
+from services.cases.catalogue.source import publishing
+from services.cases.item_editing.review import impact
+from tests.support.cases.city import Replica
+from tests.support.gateway.fakes import BASE
+from tests.support.gateway.sessions import signed_in
+
+ROLES = {"eve": ("officer", "editor"), "otto": ("officer",), "sue": ("officer", "supervisor")}
+DOG = {"size": {"title": "体型", "choices": {"small": "小型", "large": "大型"}}, "colour": "毛色"}
+DOG |= {"born": {"title": "犬只生日", "kind": "date"}}
+RPCS = ("get_item_review", "review_item_draft", "mark_item_guide_seen", "get_item_draft")
+RPCS += ("get_item_versions", "go_back_to_item_version", "set_item_withdrawn")
+
+
+class Parks:
+    """A new department with one imported service, which is open in version 2. Eve edits it, and Otto reviews."""
+
+    def __init__(self, replica):
+        self.replica, self.database, self.department = replica, replica.database, f"d{uuid.uuid4().hex[:8]}"
+        self.code = f"{self.department}-dog"
+        self.guide = {"code": self.code, "name": "养犬登记", "department": self.department, "department_name": "园林局"}
+        self.guide |= {"region": "511602", "promised_days": 3, "statutory_days": 20, "fee": 20, "assurance": 2}
+        self.guide |= {"generated": True, "asks": {"犬只": DOG}}
+        self.import_guide()
+        self.call("sue", "set_items_online", True, self.code)
+        self.example = self.item()["example"]
+
+    def import_guide(self, **changes):
+        plan = publishing.plan_import(self.database, [self.guide | changes])
+        with self.database.transaction() as session:
+            publishing.apply(session, plan, clock.now())
+
+    def call(self, who, method, *arguments, **changes):
+        actor = Actor(who, "web", roles=ROLES.get(who, ()), department=self.department if who in ROLES else None, acr=2)
+        self.replica.call("refresh_catalogue")
+        return self.replica.call(method, *arguments, actor=replace(actor, **changes))
+
+    def draft(self):
+        return self.call("eve", "get_item_draft", self.code, False)
+
+    def edit(self, who="eve", **changes):
+        draft = self.draft()
+        self.call(who, "save_item_draft", self.code, draft["source"] | changes, draft["revision"])
+
+    def act(self, who, action, *more, **changes):
+        return self.call(who, "review_item_draft", self.code, action, self.draft()["revision"], *more, **changes)
+
+    def publish(self, day="", **changes):
+        self.edit(**changes)
+        assert self.act("eve", "submit") == "submitted", self.page("eve")
+        assert self.act("otto", "approve", day) == ("approved" if day else "unchanged")
+
+    def item(self):
+        return self.call("ann", "get_item", self.code)
+
+    def file(self, **answers):
+        return self.call("ann", "submit_case", self.code, self.example | answers)["number"]
+
+    def html(self, who, path="review", status=200, **posted):
+        def answer(name):
+            return lambda *arguments: json.loads(json.dumps(self.call(who, name, *arguments)))
+
+        answers = {f"cases.{name}": answer(name) for name in RPCS}
+        client = signed_in(answers, roles=ROLES[who], department=self.department)[1]
+        url = f"/department/items/{self.code}/{path}{'&' if '?' in path else '?'}revision={self.draft()['revision']}"
+        response = client.request("POST" if posted else "GET", url, data=posted, headers={"Origin": BASE})
+        response = client.get(response.headers["location"]) if response.is_redirect else response
+        assert response.status_code == status
+        return response.text
+
+    def page(self, *arguments, **posted):
+        return unescape(re.sub("<[^>]*>", "", self.html(*arguments, **posted).partition("<main")[2]))
+
+    def told(self, outcome):
+        with self.database.transaction() as session:
+            events = [json.loads(each)["data"] for each in session.execute(text("SELECT body FROM outbox")).scalars()]
+        return {each["account"] for each in events if (each.get("item"), each.get("outcome")) == (self.code, outcome)}
+
+    def wait(self, days):
+        then = clock.now() + timedelta(days=days)
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(clock, "now", lambda: then)
+            self.replica.call("on_item_publication_due")
+
+
+@pytest.fixture(scope="module")
+def replica(cases_database):
+    return Replica(cases_database, base_url="http://localhost:8000")
+
+
+@pytest.fixture
+def parks(replica):
+    return Parks(replica)
+
+
+def in_days(days):
+    return (day_of(clock.now()) + timedelta(days=days)).isoformat()
+
+
+def test_the_reviewer_reads_the_difference_and_what_the_last_applications_would_have_met(parks, monkeypatch):
+    monkeypatch.setattr(impact, "MAX_REPLAYED", 3)
+    for size, born in (("large", -9), ("large", -9), ("large", -900), ("small", -900)):
+        parks.file(size=size, born=in_days(born), colour="黑白相间" if size == "small" else "黑")
+    parks.call("bob", "save_draft", str(uuid.uuid4()), parks.code, {"size": "small"}, 0)
+    parks.edit(
+        fee=0,
+        assurance=1,
+        documents={"permit": {"name": "<b>训练证明", "if": {"size": "large"}}},
+        asks={"犬只": DOG | {"colour": {"title": "毛色", "max": 3}, "vet": {"title": "兽医电话", "kind": "phone"}}},
+        conditions=[{"field": "born", "months_ago": 3, "otherwise": "满三个月才能登记。"}],
+    )
+    assert "等待审核" in parks.page("eve", do="submit")
+    page = parks.page("otto")
+    expected = (
+        *("费用：20元 → 不收费", "材料：新增 <b>训练证明", "仅当：体型：大型", "兽医电话 可识别个人", "身份核验放宽了"),
+        *("4 件在办", "1 份还没提交", "最近 3 件", "2 件会缺少材料", "3 件需要多回答", "1 件填写的", "1 件不再符合"),
+    )
+    assert [each for each in expected if each not in page] == []
+    assert "黑白相间" not in str(parks.call("otto", "get_item_review", parks.code))
+    assert parks.item()["fee"]["amount"] == "20"
+    assert "已发布。" in parks.page("otto", do="approve")
+    assert (parks.item()["fee"]["amount"], parks.item()["online"], parks.told("published")) == ("0", True, {"eve"})
+
+
+@pytest.mark.no_retry
+def test_only_a_competent_officer_who_wrote_nothing_approves_what_they_have_read(parks):
+    parks.edit("sue", fee=1)
+    parks.edit(regions={"510104": {}})
+    with pytest.raises(NotPermitted):
+        parks.act("otto", "submit")
+    parks.act("eve", "submit")
+    for who, changes in (("eve", {}), ("sue", {}), ("ann", {}), ("otto", {"hall": "chengdu-centre"})):
+        with pytest.raises(NotPermitted):
+            parks.act(who, "approve", **changes)
+    with pytest.raises(NotFound):
+        parks.act("otto", "approve", department="police")
+    read = parks.draft()["revision"]
+    parks.act("eve", "take-back")
+    parks.edit(fee=99)
+    parks.act("eve", "submit")
+    with pytest.raises(TextChanged):
+        parks.call("otto", "review_item_draft", parks.code, "approve", read)
+    assert parks.item()["version"] == 2
+
+
+def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch):
+    parks.edit(promised_days=30)
+    assert "改好这些问题才能提交" in parks.page("eve", do="submit")
+    assert "没有执行" in parks.page("otto", status=409, do="approve")
+    parks.edit(promised_days=2)
+    parks.act("eve", "submit")
+    for day in ("soon", in_days(-1), in_days(400)):
+        assert "一年以内" in parks.page("otto", status=422, do="approve", day=day)
+    with monkeypatch.context() as patch:
+        patch.setattr(finished_releases, "is_finished", lambda *_: False)
+        assert "升级完成后" in parks.page("otto", status=422, do="approve", day=in_days(2))
+    assert "请写明" in parks.page("otto", status=422, do="return", reason=" ")
+    parks.page("otto", do="return", reason="两天办不完")
+    parks.edit(promised_days=4)
+    assert "两天办不完" in parks.page("eve")
+    assert (parks.item()["version"], parks.told("returned")) == (2, {"eve"})
+
+
+@pytest.mark.parametrize(
+    "taken",
+    [
+        {"authority": "police"},
+        {"result": {"code": "residence-permit-card", "form": "certificate", "electronic": True, "shared": True}},
+    ],
+)
+def test_an_editor_issues_nothing_of_another_department(parks, taken):
+    parks.edit(**taken)
+    assert "只能由运维人员设置" in parks.page("eve", do="submit")
+    assert parks.draft()["status"] == "draft"
+
+
+@pytest.mark.parametrize("event", ["另有更新", "已经下线"])
+def test_what_has_become_wrong_by_its_day_is_not_published_and_both_are_told(parks, event):
+    parks.publish(in_days(2), fee=5)
+    if event == "另有更新":
+        parks.import_guide(promised_days=1)
+    else:
+        parks.call("sue", "set_item_withdrawn", parks.code, True)
+    parks.wait(2)
+    assert (parks.item()["fee"]["amount"], parks.told("failed")) == ("20", {"eve", "otto"})
+    assert re.search(f"没有发布：.*{event}", parks.page("otto"), re.DOTALL)
+    assert parks.draft()["source"]["fee"] == 5
+
+
+def test_taking_back_ends_the_approval_for_its_day(parks):
+    parks.publish(in_days(2), fee=5)
+    parks.act("eve", "take-back")
+    parks.publish(in_days(5), fee=6)
+    parks.wait(2)
+    assert parks.item()["fee"]["amount"] == "20"
+    parks.call("sue", "set_items_online", False, parks.code)
+    parks.wait(5)
+    assert (parks.item()["fee"]["amount"], parks.item()["online"]) == ("6", False)
+
+
+def test_an_import_keeps_the_edit_and_its_difference_is_shown(parks):
+    parks.publish(fee=5)
+    parks.import_guide()
+    assert "指南有更新" not in parks.page("eve")
+    parks.import_guide(promised_days=1)
+    assert (parks.item()["fee"]["amount"], parks.item()["promised_days"]) == ("5", 3)
+    assert "承诺办结天数：3 → 1" in parks.page("eve", seen="of an earlier import")
+    digest = parks.call("eve", "get_item_review", parks.code)["guide"]["digest"]
+    assert "指南有更新" not in parks.page("eve", seen=digest)
+
+
+def test_an_upgrade_keeps_the_edit_of_a_shipped_item_and_its_old_version_comes_back(parks):
+    parks.code, parks.department = "elderly-card", "civil-affairs"
+    [shipped] = [each for each in yaml_loader.read_shipped() if each["code"] == parks.code]
+    parks.publish(fee=5)
+    with parks.database.transaction() as session:
+        seed(session, [shipped | {"version": shipped["version"] + 5}], clock.now())
+    assert "费用：5元 → 不收费" in parks.page("eve", f"versions?version={shipped['version']}", go="back")
+    parks.publish()
+    with parks.database.transaction() as session:
+        assert store.load_last_open(session, parks.code)[0] == shipped | {"version": shipped["version"] + 2}
+
+
+@pytest.mark.no_retry
+def test_while_people_file_every_case_keeps_its_version_and_no_answer_is_lost(parks):
+    begun, answers, filed = str(uuid.uuid4()), {"size": "large", "colour": "黑"}, {}
+    parks.call("bob", "save_draft", begun, parks.code, answers, 0)
+
+    def go_back():
+        parks.page("eve", "versions?version=2", go="back")
+        parks.publish()
+
+    def file():
+        case = parks.call("ann", "get_case", parks.file(**answers))
+        filed[case["number"]] = case["item_version"]
+
+    steps = (
+        lambda: parks.publish(asks={"犬只": DOG | {"chip": {"title": "芯片号", "optional": True}}}),
+        lambda: parks.publish(in_days(1), fee=0),
+        lambda: parks.wait(1),
+        go_back,
+    )
+    with parks.replica.as_this_process(), ThreadPoolExecutor(1) as pool:
+        for step in steps:
+            file()
+            running = pool.submit(step)
+            while not running.done():
+                file()
+            running.result()
+    file()
+    assert set(filed.values()) == {2, 3, 4, 5}
+
+    parks.page("eve", "withdrawal", 403, sure="yes")
+    assert "确定下线" in parks.page("sue", "withdrawal", do="withdraw")
+    assert "重新上线" in parks.page("sue", "withdrawal", sure="yes")
+    with pytest.raises(ItemNotOnline):
+        parks.file()
+    for number, version in filed.items():
+        case = parks.call("ann", "get_case", number)
+        assert (case["item_version"], case["form"]["size"], case["form"]["colour"]) == (version, "large", "黑")
+    for action in ("accept", "approve"):
+        parks.call("otto", "act_on_case", min(filed), action)
+    parks.page("sue", "withdrawal", do="restore")
+    draft = parks.call("bob", "get_draft", begun)["draft"]
+    assert (draft["form"], draft["is_withdrawn"]) == (answers, False)
