@@ -17,6 +17,9 @@ pattern-amount: [请填写金额，不带单位，例如 20 或 20.50；不收�
 result-field: &gone [这里用到的一个问题已经删除。请重新选择，或者撤销删除, "A question that this needs was deleted. Choose another, or undo that"]
 result-label: *gone
 condition: *gone
+rule-field:
+  - 本事项有一条特殊规则，它要求填写的问题已经删除。请撤销删除，或者请运维人员修改源文件里的规则
+  - A special rule of this service requires a question that was deleted. Undo that, or ask an operator to change the rule in the source
 condition-question:
   - 条件里的问题已经删除，或者不能用在这里。请重新选择，或者去掉条件
   - The question of this condition was deleted or cannot be used here. Choose another, or remove the condition

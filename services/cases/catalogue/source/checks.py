@@ -17,8 +17,6 @@ from operator import getitem
 from pathlib import Path
 from typing import Any, Final
 
-from jsonschema.validators import extend
-
 from chassis.util import yaml_files
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
@@ -33,6 +31,7 @@ from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.steps import FIRST_OWN, is_plain
 from services.cases.catalogue.validation import item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error, localize
+from services.cases.catalogue.validation.memoized import memoized_validator
 from services.cases.catalogue.validation.schema_errors import (
     Keys,
     Violation,
@@ -166,7 +165,7 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     names += [column for each in questions for column in expand(each.get("rows", {}))]
     words = set(re.findall(r'(?<=[".])[a-z][\w-]+(?=[".])', json.dumps(source)))
     for error in _errors_of_description(description):
-        if removed.isdisjoint(_WORD.findall(error.reason)):
+        if removed.isdisjoint(_WORD.findall(error.translations.get("zh-Hans", error.reason))):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
     report.descriptions.append(description | {"code": code})
 
@@ -333,7 +332,7 @@ def _validator() -> Any:
     base = type(item_rules.structure_validator())
     # for JSON Schema 3.0 is an integer, but not for the compiler
     types = base.TYPE_CHECKER.redefine("integer", lambda _, value: type(value) is int)
-    return extend(base, type_checker=types)  # type: ignore[no-untyped-call]
+    return memoized_validator(base, type_checker=types)
 
 
 @cache

@@ -37,6 +37,20 @@ def errors_of_questions(source: Mapping[str, Any]) -> Iterator[Violation]:
         standard = () if title == defaults()["texts"]["applicant"]["zh-Hans"] else applicant_questions(source)
         yield from errors_among(questions, ("asks", title), {*taken, *standard})
         taken |= expand(questions).keys()
+    if "asks" not in source:
+        taken |= defaults()["remark"]["asks"].keys()
+    for index, rule in enumerate(() if "form" in source else source.get("rules", ())):
+        if unknown := _required_by(rule) - taken - applicant_questions(source).keys():
+            yield Violation(("rules", index), localize("rule-field", field=min(unknown)))
+    yield from _errors_of_staff_questions(source)
+
+
+def _required_by(rule: Mapping[str, Any]) -> set[str]:
+    lists = (each.get("required") for each in (rule, rule.get("then"), rule.get("else")) if isinstance(each, dict))
+    return {str(name) for names in lists if isinstance(names, list) for name in names}
+
+
+def _errors_of_staff_questions(source: Mapping[str, Any]) -> Iterator[Violation]:
     for index, step in enumerate(source.get("steps", ())):
         if isinstance(step, dict) and "asks" in step:
             yield from errors_among(step["asks"], ("steps", index, "asks"), set())

@@ -69,6 +69,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "表單沒有欄位 {field}",
         "the form has no field {field}",
     ),
+    "rule-field": (
+        "这条规则要求填写 {field}，但表单没有这个问题",
+        "這條規則要求填寫 {field}，但表單沒有這個問題",
+        "this rule requires {field}, but the form has no such question",
+    ),
     "result-label": (
         "办理结果不载明 {field}：请把它加入 result.fields，或者删除这个名称",
         "辦理結果不載明 {field}：請把它加入 result.fields，或者刪除這個名稱",

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any, cast
 
 from jsonschema import Draft202012Validator, SchemaError
-from jsonschema.validators import extend
 
 from chassis.util import yaml_files
 from contracts.errors import InvalidInput
@@ -37,6 +36,7 @@ from services.cases.catalogue.validation import (
     steps,
 )
 from services.cases.catalogue.validation.error_messages import localize
+from services.cases.catalogue.validation.memoized import check_form_schema, memoized_validator
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
 LocalizedText = dict[str, str]
@@ -96,7 +96,9 @@ def item_schema() -> dict[str, Any]:
 @cache
 def structure_validator() -> Draft202012Validator:
     # a blank text is valid here, because `_untranslated` reports it as not translated
-    lenient = extend(validation.SchemaValidator, {"minLength": Draft202012Validator.VALIDATORS["minLength"]})  # type: ignore[no-untyped-call]
+    lenient = memoized_validator(
+        validation.SchemaValidator, validators={"minLength": Draft202012Validator.VALIDATORS["minLength"]}
+    )
     return cast(Draft202012Validator, lenient(item_schema(), format_checker=validation.FORMATS))
 
 
@@ -177,7 +179,7 @@ def _errors_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, Local
     json_path, granted = "$.result.granted", granted_in(description)
     schema = schema_of_granted(description)
     try:
-        validation.compile_schema(schema)
+        check_form_schema(schema)
     except SchemaError as error:
         yield json_path, dict.fromkeys(LANGUAGES, error.message[:500])
         return
@@ -247,7 +249,8 @@ def _errors_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, Local
 
 def _errors_of_form(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     form = description["form"]
-    validator = validation.compile_schema(form)
+    check_form_schema(form)
+    validator = validation.validator(form)
     yield from question_rules.errors_of_schema("$.form", form)
     try:
         example = description["example"]
