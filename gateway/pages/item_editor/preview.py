@@ -33,7 +33,7 @@ _REWRITES: Final = (
     (r' (?:action|formaction|enctype)="[^"]*"', ""),
     (r' method="post"', r'\g<0> enctype="multipart/form-data"'),
     (r' type="file"', r"\g<0> disabled"),
-    (r'<script [^<>]*src="/static/(?!conditions|answers|older-browsers)[^<>]*></script>', ""),
+    (r'<script [^<>]*src="(?![^"]*/(?:conditions|answers|older-browsers)\.js")[^<>]*></script>', ""),
 )
 """None of these can match in a text, where quotes and angle brackets are escaped."""
 

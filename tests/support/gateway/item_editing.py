@@ -6,6 +6,7 @@ import json
 from html.parser import HTMLParser
 from typing import Any
 
+from contracts.actors import Actor
 from gateway.rpc.calls import Call
 from tests.support.cases.city import Replica
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
@@ -66,8 +67,17 @@ class PageForm(HTMLParser):
         self._textarea = ""
 
 
-def send_back_unchanged(client: GatewayClient, url: str) -> int:
-    """Post a page of the editor as it is, with each of its entries unfolded in turn. Return how often it was sent."""
+def draft_after_sending_back(replica: Replica, item: dict[str, Any]) -> Any:
+    """Send back every page that the editor has for an item, and return its draft."""
+    client, home = staff_client(replica, item["department"]), f"/department/items/{item['code']}"
+    for tab in ("service", "parts") if "parts" in item else ("service", "questions", "documents", "procedure"):
+        _send_back(client, f"{home}/{tab}")
+    editor = Actor("sub-1", "web", roles=("officer", "editor"), department=item["department"])
+    return replica.call("get_item_draft", item["code"], actor=editor)
+
+
+def _send_back(client: GatewayClient, url: str) -> None:
+    """Post a page of the editor as it is, with each of its entries unfolded in turn."""
     entries = [""]
     for entry in entries:
         page = client.get(url, params={"open": entry}, headers=HEADERS).raise_for_status()
@@ -75,4 +85,3 @@ def send_back_unchanged(client: GatewayClient, url: str) -> int:
         assert "revision" in form.fields, url
         entries += [each for each in form.buttons.get("show", ()) if each not in entries]
         assert client.post(str(page.url), data=form.fields, headers=HEADERS).status_code == 303, (url, entry)
-    return len(entries)

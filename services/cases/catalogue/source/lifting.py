@@ -114,19 +114,22 @@ def _question(question: Question, example: Any, *, is_required: bool = False) ->
     for key, keyword in zip(("min", "max"), _LIMITS.get(short.get("kind", question.kind), ()), strict=False):
         if keyword in field and field[keyword] != _field_of(short).get(keyword):
             short[key] = _number(field[keyword])
-    # these keywords reject no answer that a page can give, but would be in the way of a changed question
-    idle = [
-        "x-required",
-        *(["maxLength"] if "choices" in short else []),
-        *([] if "pattern" in field else ["minLength"]),
-    ]
-    idle += ["items"] if "rows" in short and not _rules_of(field["items"]) else []
     rest = patch_between(_field_of(short), field)
-    if schema := {key: field.get(key) for key in rest if key not in idle or (key == "minLength" and key in field)}:
+    if schema := {key: field.get(key) for key in rest if not _is_spelling(key, field)}:
         short["schema"] = schema
     if example is not None and not (question.choices or question.columns or question.computed):
         short["example"] = example
     return dict(_short_texts(short))
+
+
+def _is_spelling(keyword: str, field: Mapping[str, Any]) -> bool:
+    """Return whether the compiler's version of a keyword accepts the same answers. In `schema`, the field's own would
+    be in the way of a changed question."""
+    if keyword not in field:
+        return keyword in ("x-required", "minItems", "maxItems") or (keyword == "minLength" and "pattern" not in field)
+    if keyword == "items":
+        return "enum" in field["items"] or not _rules_of(field["items"])
+    return keyword == "maxLength" and "enum" in field
 
 
 def _keys_of_kind(question: Question, example: Any) -> dict[str, Any]:
