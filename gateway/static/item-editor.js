@@ -88,8 +88,11 @@
       const response = await fetch(form.getAttribute("action"), { ...options, signal: AbortSignal.timeout(TIMEOUT) });
       if (response.status >= 500) throw new Error("not saved");
       const page = new DOMParser().parseFromString(await response.text(), "text/html");
-      if (page.forms.editor) redraw(page, button?.value);
-      else leave(button);
+      const isConflict = response.status === 409;
+      if (isConflict) sent.clear();
+      if (!page.forms.editor) leave(button);
+      // with new checksums, somebody who types on would overwrite the colleague. Their next post shows the conflict
+      else if (!isConflict || !changed.size) redraw(page, button?.value);
     } catch {
       changed = new Set([...changed, ...sent]);
       report(offline);
@@ -135,11 +138,11 @@
 
   const dropTarget = ({ target }) => dragged && target.closest?.(`[data-group="${CSS.escape(dragged.dataset.group)}"]`);
   const mark = (target) => {
-    form.querySelector(".oh-entry--target")?.classList.remove("oh-entry--target");
-    target?.classList.add("oh-entry--target");
+    form.querySelector(".oh-editor-card--target")?.classList.remove("oh-editor-card--target");
+    target?.classList.add("oh-editor-card--target");
   };
   form.addEventListener("dragstart", ({ target, dataTransfer }) => {
-    dragged = target.matches?.(".oh-entry__grip") ? target.closest("[data-group]") : null;
+    dragged = target.matches?.(".oh-editor-card__grip") ? target.closest("[data-group]") : null;
     if (!dragged) return;
     dataTransfer.setData("application/x-entry", dragged.id);
     dataTransfer.setDragImage(target.parentNode, 10, 20);

@@ -60,6 +60,8 @@ class BoundForm:
         self.editing = editing
         self.cards = cards
         self.by_id = {each.id: each for card in cards for each in card.walk()}
+        folded = (each for each in self.by_id.values() if each.is_folded)
+        self._folded_parents = {each.id: card.id for card in folded for each in card.walk() if each is not card}
         self.controls = {card.id: list(self._controls_of(card)) for card in self._unfolded(cards)}
 
     def __iter__(self) -> Iterator[Control]:
@@ -127,7 +129,7 @@ class BoundForm:
         return self.folded_parent(card)
 
     def folded_parent(self, card: Card) -> str:
-        return next((each.id for each in self.by_id.values() if each.is_folded and card in each.cards), "")
+        return self._folded_parents.get(card.id, "")
 
     def problems(self) -> dict[str, list[Any]]:
         """Return the draft's problems by the control or card that is nearest to each. The others are under ``."""

@@ -67,8 +67,8 @@ def in_words(e: Editing, path: Path, earlier: Questions) -> str:
         if isinstance(test, dict):
             words = " ".join(f"{sign} {test[end]}" for end, sign in (("from", "≥"), ("to", "≤")) if end in test)
         else:
-            answers = _answers(e, earlier.get(code, {}))
-            words = "= " + " / ".join(answers.get(each, str(each)) for each in _listed(test))
+            answers = _tested_answers(e, earlier.get(code) or all_questions(e).get(code, {}), test)
+            words = "= " + " / ".join(answers[each] for each in _listed(test))
         tests.append(f"{_title(e, code, earlier)} {words}")
     return e.t("editor.only-if", tests=e.t("editor.and").join(tests)) if tests else ""
 
@@ -80,7 +80,7 @@ def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[F
     for code, test in tests.items():
         title, own = _title(e, code, earlier), (*at, code)
         if not isinstance(test, dict):
-            answers = _answers(e, earlier.get(code, {}))
+            answers = _tested_answers(e, earlier.get(code) or all_questions(e).get(code, {}), test)
             yield Field(own, e.t("editor.if-one-of", title=title), "checks", options=answers, value=_listed(test))
             continue
         tick = {"on": e.t("editor.if-applies")}
@@ -93,7 +93,8 @@ def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[F
     for code in (each for each in earlier if each not in tests):
         title = _title(e, code, earlier)
         options |= {
-            json.dumps({code: value}, ensure_ascii=False): f"{title} = {text}" for value, text in _answers(e, earlier[code]).items()
+            json.dumps({code: value}, ensure_ascii=False): f"{title} = {text}"
+            for value, text in _answers(e, earlier[code]).items()
         }
         if kind_of(earlier[code]) in (*NUMBERS, "date"):
             options[json.dumps({code: {}})] = f"{title} ≥ ≤ …"
@@ -111,6 +112,12 @@ def _answers(e: Editing, question: Mapping[str, Any]) -> dict[Any, str]:
         return {True: e.t("editor.yes"), False: e.t("editor.no")}
     other = {"other" if isinstance(question.get("choices"), dict) else "其他": "其他"} if question.get("other") else {}
     return {code: chinese(label) for code, label in choices_of(question).items()} | other
+
+
+def _tested_answers(e: Editing, question: Mapping[str, Any], test: Any) -> dict[Any, str]:
+    answers = _answers(e, question)
+    unknown = (each for each in _listed(test) if each not in answers)
+    return answers | {each: e.t("editor.removed-choice") if "choices" in question else str(each) for each in unknown}
 
 
 def _title(e: Editing, code: str, earlier: Questions) -> str:

@@ -47,11 +47,21 @@ def _document(e: Editing, code: str, questions: Questions) -> Card:
         t("editor.for-each", rows=chinese(rows.get("title"))) if rows else "",
         conditions.in_words(e, path, questions),
     ]
-    card = e.entry(f"document-{code}", chinese(e.get((*path, "name"))), path, tags=tags)
+    card = e.entry(
+        f"document-{code}", chinese(e.get((*path, "name"))), path, tags=tags, remove=partial(_remove, e, code)
+    )
     if e.is_open(card.id):
         card.fields = list(_fields(e, path, questions))
         card.kept = e.rest(path, {str(each.path[2]) for each in card.fields})
     return card
+
+
+def _remove(e: Editing, code: str) -> None:
+    e.put(("documents", code), None)
+    # no field could correct these
+    for question in conditions.all_questions(e).values():
+        if question.get("shown_by") == code:
+            del question["shown_by"]
 
 
 def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:

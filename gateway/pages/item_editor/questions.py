@@ -97,7 +97,7 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
     for code, question in questions_at(e, parent).items():
         path, kind = (*parent, code), kind_of(question)
         tags = [
-            e.t(f"editor.kind-{kind}").partition("（")[0] if kind in question_fields.KINDS else kind,
+            e.t(f"editor.kind-{kind}").partition("（")[0] if kind in question_fields.KINDS and kind != "text" else "",
             e.t("editor.optional") if question.get("optional") else "",
             conditions.in_words(e, path, earlier),
         ]
@@ -123,6 +123,12 @@ def _remove(e: Editing, path: Path, codes: set[str]) -> None:
     if names := [name for at, name in conditions.dependents(e.source, codes) if at[: len(path)] != path]:
         raise Refused(e.t("editor.in-use", names="、".join(names)))
     e.put(path, None)
+    # no field could correct these
+    for question in conditions.all_questions(e).values():
+        if others := [each for each in question.pop("unlike", ()) if each not in codes]:
+            question["unlike"] = others
+    for document in e.rest(("documents",), ()):
+        e.put(("documents", document, "compare"), e.rest(("documents", document, "compare"), codes) or None)
 
 
 def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:

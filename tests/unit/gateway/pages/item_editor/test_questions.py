@@ -133,3 +133,12 @@ def test_documents_are_pasted_and_proofs_chosen_by_name(drafts):
         {"name": "健康证"},
     ]
     assert drafts.errors == []
+
+
+def test_what_is_removed_leaves_no_reference_that_only_a_file_could_correct():
+    asks = {"shop": {"title": "店名", "shown_by": "plan", "unlike": ["old"]}, "old": "原店名"}
+    drafts = Drafts(asks={"店铺": asks}, documents={"plan": "平面图"})
+    assert drafts.errors == []
+    drafts.open("questions").send(do="question-old:remove")
+    drafts.open("documents").send(do="document-plan:remove")
+    assert (drafts.source["asks"], drafts.errors) == ({"店铺": {"shop": {"title": "店名"}}}, [])
