@@ -6,6 +6,8 @@ from typing import Any, Final, Literal, NotRequired, TypedDict
 MAX_QUESTIONS: Final = 200
 MAX_DOCUMENTS: Final = 50
 MAX_BYTES: Final = 500_000
+BUNDLE: Final = "bundle"
+"""The template of an empty joint item."""
 
 Source = dict[str, Any]
 Status = Literal["unchanged", "draft", "submitted", "approved"]
@@ -46,10 +48,11 @@ class ItemDraft(TypedDict):
 
 
 class NewItemChoices(TypedDict):
-    """Names by their codes."""
+    """Names by their codes, and the name of the `original` that is to be copied."""
 
     regions: dict[str, dict[str, str]]
     templates: dict[str, dict[str, str]]
+    original: dict[str, str] | None
 
 
 def new_code(prefix: str) -> str:

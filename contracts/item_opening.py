@@ -1,14 +1,16 @@
-"""What `cases` responds to supervisors who open and close their department's service items."""
+"""What `cases` responds to staff who list, open and close their department's service items."""
 
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
-State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn"]
+from contracts.item_editing import Status
+
+State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn", "new"]
 """A `guide` can be opened, and one with `no-documents` only singly. An `open` item can be closed, unless it is written
-in the `long-form` or is a `part` of an open joint item."""
+in the `long-form` or is a `part` of an open joint item. A `new` one is only a draft."""
 
 
 class DepartmentItem(TypedDict):
-    """`missing` has the keys that its source needs to be opened."""
+    """`missing` has the keys that its source needs to be opened. Siblings share a draft, which has `draft_code`."""
 
     code: str
     name: dict[str, str]
@@ -18,13 +20,16 @@ class DepartmentItem(TypedDict):
     missing: list[str]
     documents: int
     has_forms: bool
+    draft: NotRequired[Status]
+    draft_code: NotRequired[str]
 
 
 class DepartmentItems(TypedDict):
-    """One page of items. `counts` is of all items that match the search, in any state."""
+    """One page of items. `counts` is of all items that match the search, by state and by the status of their
+    drafts."""
 
     items: list[DepartmentItem]
-    counts: dict[State, int]
+    counts: dict[State | Status, int]
     page: int
     pages: int
 

@@ -39,11 +39,12 @@ def read_shipped(path: Path, loader: type[yaml.SafeLoader] = QuickLoader) -> Any
     return yaml.load(path.read_bytes(), loader)  # noqa: S506 - it is a safe one
 
 
-def read(path: Path, loader: type[StrictLoader] = StrictLoader) -> Any:
+def read(path: Path, loader: type[StrictLoader] = StrictLoader, content: bytes | None = None) -> Any:
     """Read a YAML file that people have written. Raise `ValueError` with the line of the error, also if the file cannot
-    be read."""
+    be read. An upload has its `content`, and `path` only names it."""
     try:
-        return yaml.load(typed.characters(decode(path.read_bytes())), loader)  # noqa: S506 - it is a safe one
+        text = decode(path.read_bytes() if content is None else content)
+        return yaml.load(typed.characters(text), loader)  # noqa: S506 - it is a safe one
     except OSError as error:
         raise ValueError(f"{path}: {error.strerror}") from error
     except UnicodeDecodeError as error:

@@ -22,7 +22,7 @@ MAX_UPLOAD = 5 * MAX_SENT + MAX_BODY
 UPLOADS = re.compile(
     r"(/api/v1|/app|/kiosk|/hall/visit)?(/uploads/[^/]+|/(drafts|cases|joint|joint-cases)/[^/]+(/correct)?/documents(/[^/]+)?)"
     r"|/department/bulletins/[^/]+/files"
-    r"|/department/items/[^/]+/forms"
+    r"|/department/items/[^/]+/(forms|file)"
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
     r"|/api/v1/cases/[^/]+/(result/file|steps/[^/]+/files)"

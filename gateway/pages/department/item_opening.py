@@ -1,15 +1,16 @@
-"""The page on which supervisors open their department's services for online filing, and close them."""
+"""The list of a department's services. It leads to the editor, and supervisors open and close services here."""
 
 from __future__ import annotations
 
 import time
-from typing import Annotated, Any, Final, Literal
+from typing import Annotated, Any, Final, Literal, get_args
 from urllib.parse import quote, urlencode
 
 from fastapi import APIRouter, HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
+from contracts.item_editing import Status
 from contracts.item_opening import State
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -18,7 +19,10 @@ from gateway.web.search_params import SearchText
 HERE: Final = "/department/items"
 router = APIRouter(prefix=HERE)
 
-TABS: Final[dict[str, tuple[State, ...]]] = {
+TABS: Final[dict[str, tuple[State | Status, ...]]] = {
+    "submitted": ("submitted",),
+    "approved": ("approved",),
+    "draft": ("draft",),
     "guide": ("guide",),
     "open": ("open", "long-form", "part"),
     "no-documents": ("no-documents",),
@@ -38,7 +42,7 @@ async def list_department_items(
     q: SearchText = "",
     tab: SearchText = "",
     number: PageNumber = 1,
-    done: Literal["open", "close"] | None = None,
+    done: Literal["open", "close", "discard"] | None = None,
     count: Count = 0,
     left: Count = 0,
 ) -> Response:
@@ -72,9 +76,10 @@ async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **
     found = await page.call(cases.list_department_items, q, TABS.get(tab, ()), number)
     tabs = {name: sum(found["counts"].get(state, 0) for state in states) for name, states in TABS.items()}
     tab_of = {state: name for name, states in TABS.items() for state in states}
+    total = sum(found["counts"].get(state, 0) for state in get_args(State))
     tab = tab if tab in TABS else ""
     return page.render(
-        "department/item_opening.html", status, found=found, q=q, tab=tab, tabs=tabs, tab_of=tab_of, url=_url, **outcome
+        "department/item_opening.html", status, found=found, total=total, q=q, tab=tab, tabs=tabs, tab_of=tab_of, url=_url, **outcome
     )
 
 

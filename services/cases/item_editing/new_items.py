@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Final
 
 from contracts.errors import InvalidInput, NotFound
-from contracts.item_editing import NewItemChoices, Source, new_code
+from contracts.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from contracts.regions import is_competent
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source import templates
@@ -22,16 +23,16 @@ _MAX_NAME: Final = 200
 _NOT_COPIED: Final = ("version", "online", "generated", "official_code", "service", "main_item", "level", "lifted")
 
 
-def get_choices(tx: Transaction) -> NewItemChoices:
+def get_choices(tx: Transaction, copy_of: str = "") -> NewItemChoices:
     access.require_editor(tx.actor)
-    return {"regions": {code: tx.places.name_of(code) for code in _regions(tx)}, "templates": _templates()}
+    return {"regions": {code: tx.places.name_of(code) for code in _regions(tx)}, "templates": _templates(), "original": queries.name_of(queries.require_own(tx, copy_of).source.get("name")) if copy_of else None}
 
 
 def begin_draft(tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "") -> str:
     """Return the new item's code. Without a `name`, a template keeps its own."""
     access.require_editor(tx.actor)
     title = require_text(name, "/name", _MAX_NAME)
-    if not title and not template:
+    if not title and template in ("", BUNDLE):
         raise InvalidInput([field_error("/name", "required", True)])
     if region not in (regions := _regions(tx)):
         raise InvalidInput([field_error("/region", "enum", regions)])
@@ -55,12 +56,15 @@ def _regions(tx: Transaction) -> list[str]:
     return [code for code in known if code and is_competent(actor, department, code)]
 
 
+@cache
 def _templates() -> dict[str, dict[str, str]]:
     """A joint item is no template here, because its parts belong to other departments."""
     return templates.names() | {item.code: item.name for item in yaml_loader.shipped().all() if not item.is_joint}
 
 
 def _template(tx: Transaction, template: str, own: Source) -> Source:
+    if template == BUNDLE:
+        return {"summary": own["name"], "parts": []}
     if template not in _templates():
         raise NotFound("item", template)
     if template not in yaml_loader.shipped():

@@ -8,6 +8,7 @@ from services.cases.catalogue import document_kinds
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.lifting import lift
+from services.cases.catalogue.source.texts import in_all_languages
 from services.cases.item_editing import access, store
 from services.cases.item_editing.problems import problems_of
 from services.cases.item_editing.store import Draft
@@ -83,3 +84,8 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "own_regions": None if own == draft.regions else own,
         "problems": problems_of(draft.source) if check else [],
     }
+
+
+def name_of(name: object) -> dict[str, str]:
+    """Return the name in a draft, which may lack one."""
+    return in_all_languages(name if name and isinstance(name, str | dict) else "…")

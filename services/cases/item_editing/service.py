@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.item_editing import commands, new_items, queries
+from services.cases.item_editing import commands, new_items, queries, upload
 
 
 class ItemEditingEntrypoints(CasesBase):
@@ -11,5 +11,6 @@ class ItemEditingEntrypoints(CasesBase):
     begin_item_draft = rpc_in_transaction(new_items.begin_draft)
     get_item_draft = rpc_in_transaction(queries.get_draft)
     save_item_draft = rpc_in_transaction(commands.save_draft)
+    upload_item_source = rpc_in_transaction(upload.upload_source)
     undo_item_draft = rpc_in_transaction(commands.undo)
     discard_item_draft = rpc_in_transaction(commands.discard)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import unicodedata
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from math import ceil
 from typing import Final
 
@@ -19,6 +19,9 @@ from services.cases.catalogue import store
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import missing_to_open, split_by_region
 from services.cases.catalogue.time_slices import sliced
+from services.cases.item_editing import access
+from services.cases.item_editing import store as drafts
+from services.cases.item_editing.queries import name_of
 from services.cases.transaction import Transaction
 from services.cases.workflow.states import OFFICER, SUPERVISOR
 
@@ -75,28 +78,48 @@ def supervised_items(tx: Transaction, q: str = "") -> list[ServiceItem]:
     actor = tx.actor
     if not actor.has_role(SUPERVISOR) or not actor.has_role(OFFICER) or actor.is_for_another:
         raise NotPermitted("open_items")
-    words = _normalized(q).split()
-    return [item for item in tx.catalogue.all() if can_work_on(actor, item) and (not words or _has(item, words))]
+    return _find(tx, q)
+
+
+def _find(tx: Transaction, q: str) -> list[ServiceItem]:
+    own = (item for item in tx.catalogue.all() if can_work_on(tx.actor, item))
+    return [item for item in own if not q or _has(q, item.code, item.name, item.description.get("main_item", {}))]
+
+
+def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
+    """Officers who are no editors get only what they can review."""
+    if not access.is_officer(tx.actor):
+        raise NotPermitted("edit_items")
+    rows = {row["code"]: row for row in list_states(tx.session, tx.catalogue, _find(tx, q))}
+    for draft in drafts.list_drafts(tx.session, tx.actor.department):
+        name, codes = name_of(draft.name), [code for code in draft.base_versions if code in rows]
+        region = next((each for each in draft.regions if is_competent(tx.actor, tx.actor.department, each)), None)
+        if not draft.base_versions and region and _has(q, draft.code, name):
+            codes = [draft.code]
+            rows[draft.code] = DepartmentItem(code=draft.code, name=name, main_item=None, region=region, state="new", missing=[], documents=0, has_forms=False)
+        for code in codes:
+            rows[code].update({"draft": draft.status, "draft_code": draft.code})
+    return [row for row in rows.values() if access.is_editor(tx.actor) or row.get("draft") in drafts.IN_REVIEW]
 
 
 def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1) -> DepartmentItems:
-    rows = list_states(tx.session, tx.catalogue, supervised_items(tx, q))
-    shown = [row for row in rows if not states or row["state"] in states]
+    rows = _rows_with_drafts(tx, q)
+    shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
     # the order does not depend on the state, so that a row stays where it was pressed
-    shown.sort(key=lambda row: (not row["documents"], (row["main_item"] or row["name"])["zh-Hans"], row["code"]))
+    shown.sort(key=lambda row: ("draft" not in row, not row["documents"], (row["main_item"] or row["name"])["zh-Hans"], row["code"]))
     pages = ceil(len(shown) / PAGE_SIZE)
     page = max(1, min(page, pages))
     return {
         "items": shown[(page - 1) * PAGE_SIZE : page * PAGE_SIZE],
-        "counts": dict(Counter(row["state"] for row in rows)),
+        "counts": dict(Counter(each for row in rows for each in (row["state"], row.get("draft")) if each)),
         "page": page,
         "pages": pages,
     }
 
 
-def _has(item: ServiceItem, words: Sequence[str]) -> bool:
-    searched = _normalized(" ".join((item.code, *item.name.values(), *item.description.get("main_item", {}).values())))
-    return all(word in searched for word in words)
+def _has(q: str, code: str, *names: Mapping[str, str]) -> bool:
+    searched = _normalized(" ".join((code, *(each for name in names for each in name.values()))))
+    return all(word in searched for word in _normalized(q).split())
 
 
 def _normalized(words: str) -> str:

@@ -61,12 +61,12 @@ class ItemFile:
         return ": ".join(part for part in (f"{self.path}:{line}", path.removeprefix("$."), reason) if part)
 
 
-def read(path: Path) -> ItemFile:
+def read(path: Path, uploaded: bytes | None = None) -> ItemFile:
     """Raise `BrokenCatalogue` if the file is not a YAML mapping."""
-    if path.stat().st_size > yaml_loader.MAX_BYTES:
+    if (path.stat().st_size if uploaded is None else len(uploaded)) > yaml_loader.MAX_BYTES:
         raise BrokenCatalogue([item_error(str(path), "", "file-size", limit=f"{yaml_loader.MAX_BYTES:,}")])
     try:
-        content, lines = yaml_files.read(path, _LineLoader) or (None, {})
+        content, lines = yaml_files.read(path, _LineLoader, uploaded) or (None, {})
     except ValueError as error:
         line, _, problem = str(error).removeprefix(str(path)).partition(": ")
         where = f"{path}{line.replace(', line ', ':')}"

@@ -1,0 +1,41 @@
+"""The page that begins a new service: from nothing, from a template, as a copy, or as a bundle."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput
+from contracts.item_editing import BUNDLE
+from gateway.problems import describe_error
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText
+
+router = APIRouter(prefix="/department/items/new")
+
+
+@router.get("")
+async def show_new_item(page: ThisPage, copy: SearchText = "", template: SearchText = "") -> Response:
+    return await _show(page, copy, {"template": template}, {})
+
+
+@router.post("")
+async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
+    posted = await page.form()
+    typed = {name: text_in(posted, name) for name in ("name", "region", "template")}
+    try:
+        code = await page.call(cases.begin_item_draft, typed["name"], typed["region"], typed["template"], copy)
+    except InvalidInput as invalid:
+        error = invalid.faults[0]
+        is_full = error["rule"] == "maxDrafts"
+        message = page.word("item-refused", error["rule"]) if is_full else describe_error(error, page.translate)
+        return await _show(page, copy, typed, {error["pointer"].lstrip("/"): message})
+    return RedirectResponse(f"/department/items/{code}/{'parts' if typed['template'] == BUNDLE else 'service'}", 303)
+
+
+async def _show(page: Page, copy: str, typed: Mapping[str, str], errors: Mapping[str, str]) -> Response:
+    choices = await page.call(cases.get_new_item_choices, copy)
+    return page.render("item_editor/new_item.html", 422 if errors else 200, choices=choices, copy=copy, typed=typed, errors=errors)

@@ -1,0 +1,44 @@
+"""Replaces a draft's source by an uploaded file, if that has no error."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from pathlib import Path
+from typing import Final
+
+from contracts.errors import InvalidInput
+from contracts.item_editing import Source
+from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.source import checks, files
+from services.cases.catalogue.source.lifting import lift
+from services.cases.item_editing import commands, limits, queries
+from services.cases.item_editing.store import Draft
+from services.cases.transaction import Transaction
+from services.cases.validation import field_error
+
+_MAX_ERRORS: Final = 50
+
+
+def upload_source(tx: Transaction, code: str, base64: str, revision: int) -> None:
+    """A wrong file is refused with the rule `lines`, whose value lists the file's errors in each language."""
+    draft = queries.require_own(tx, code)
+    commands.save_draft(tx, draft.code, _checked(draft, b64decode(base64)), revision)
+
+
+def _checked(draft: Draft, content: bytes) -> Source:
+    report = checks.Report()
+    try:
+        file = files.read(Path(f"{draft.code}.yaml"), content)
+    except BrokenCatalogue as broken:
+        report.errors = broken.errors
+    else:
+        # the limits come first, because they bound how long the check takes
+        limits.require_savable(file.content, draft.source)
+        report.files.append(file)
+        checks.check_each(report)
+    if report.errors:
+        lines = {tag: report.describe(report.errors, tag)[:_MAX_ERRORS] for tag in LANGUAGES}
+        raise InvalidInput([field_error("/source", "lines", lines)])
+    source = file.content if file.is_source else lift(file.content)
+    return {key: value for key, value in source.items() if key != "version"}
