@@ -107,9 +107,12 @@ from gateway.pages.filing import (
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.item_editor import documents as item_documents
+from gateway.pages.item_editor import new_item, source_file
 from gateway.pages.item_editor import preview as item_preview
+from gateway.pages.item_editor import procedure as item_procedure
 from gateway.pages.item_editor import questions as item_questions
 from gateway.pages.item_editor import review as item_review
+from gateway.pages.item_editor import service as item_service
 from gateway.pages.item_editor import versions as item_versions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
@@ -273,6 +276,10 @@ _add(item_preview.router)
 _add(item_opening.router)
 _add(item_review.router)
 _add(item_versions.router)
+_add(new_item.router)
+_add(source_file.router)
+_add(item_service.router)
+_add(item_procedure.router)
 _add(item_questions.router)
 _add(item_documents.router)
 _add(standard_texts.router)

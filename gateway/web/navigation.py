@@ -33,7 +33,7 @@ _WORK: Final = (
     ({"officer"}, Link("work", "/department/letters", "letters.title", "mail")),
     ({"officer"}, Link("results", "/work/statistics", "workplace.statistics", "chart-bar")),
     ({"supervisor"}, Link("results", "/work/mend", "mend.title", "bulb")),
-    ({"supervisor", "editor"}, Link("department", "/department/items", "opening.title", "forms")),
+    ({"officer"}, Link("department", "/department/items", "opening.title", "forms")),
     ({"officer"}, Link("department", "/department/texts", "navigation.texts", "blockquote")),
     ({"officer"}, Link("department", "/department/bulletins", "navigation.bulletins", "speakerphone")),
     ({"officer"}, Link("department", "/work/systems", "workplace.systems", "plug")),

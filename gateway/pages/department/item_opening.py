@@ -79,7 +79,16 @@ async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **
     total = sum(found["counts"].get(state, 0) for state in get_args(State))
     tab = tab if tab in TABS else ""
     return page.render(
-        "department/item_opening.html", status, found=found, total=total, q=q, tab=tab, tabs=tabs, tab_of=tab_of, url=_url, **outcome
+        "department/item_opening.html",
+        status,
+        found=found,
+        total=total,
+        q=q,
+        tab=tab,
+        tabs=tabs,
+        tab_of=tab_of,
+        url=_url,
+        **outcome,
     )
 
 

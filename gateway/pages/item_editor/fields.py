@@ -101,8 +101,8 @@ class Editing:
     def get(self, path: Path, default: Any = None) -> Any:
         found: Any = self.source
         try:
-            for key in path:
-                found = _long_form(found, path)[key]
+            for depth, key in enumerate(path):
+                found = _long_form(found, path[:depth])[key]
         except (LookupError, TypeError):
             return default
         return default if found is None else found
@@ -112,8 +112,8 @@ class Editing:
         if value is None and self.get(path) is None:
             return
         parent: Any = self.source
-        for key in path[:-1]:
-            child = _long_form(parent[key] if isinstance(parent, list) else parent.get(key), path)
+        for depth, key in enumerate(path[:-1]):
+            child = _long_form(parent[key] if isinstance(parent, list) else parent.get(key), path[:depth])
             parent[key] = child if isinstance(child, dict | list) else {}
             parent = parent[key]
         if value is not None:
@@ -130,6 +130,16 @@ class Editing:
         if key != path[-1] and (not key or key in entries):
             raise Refused(self.t("editor.name-taken"))
         self.put(path[:-1], {key if each == path[-1] else each: value for each, value in entries.items()})
+
+    def key_as_text(self, path: Path) -> dict[str, Any]:
+        """Return a text that is written as a key, with its other languages."""
+        return {DEFAULT: path[-1], **self.get(("translations", path[-1]), {})}
+
+    def reword_key(self, path: Path, text: Any) -> None:
+        self.rename(path, chinese(text))
+        self.put(("translations", path[-1]), None)
+        if isinstance(text, dict):
+            self.put(("translations", chinese(text)), {tag: each for tag, each in text.items() if tag != DEFAULT})
 
     def move(self, path: Path, target: Path) -> None:
         """Move an entry to the position of another one, which may be in another mapping."""

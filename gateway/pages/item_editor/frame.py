@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 
 Cards = Callable[[Editing], Sequence[Card]]
 
-_KEYS_OF_TABS: Final = {
+KEYS_OF_TABS: Final = {
     "parts": "parts",
     "questions": "asks applicant situations rules form layout example",
     "documents": "documents papers",
@@ -75,7 +75,7 @@ def context(page: Page, draft: ItemDraft, tab: str) -> dict[str, Any]:
 
 
 def _tab_of(keys: Sequence[str | int], tabs: Sequence[str]) -> str:
-    return next((tab for tab in tabs if keys and keys[0] in _KEYS_OF_TABS.get(tab, "").split()), "service")
+    return next((tab for tab in tabs if keys and keys[0] in KEYS_OF_TABS.get(tab, "").split()), "service")
 
 
 class _EditorPage:

@@ -38,4 +38,6 @@ async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
 
 async def _show(page: Page, copy: str, typed: Mapping[str, str], errors: Mapping[str, str]) -> Response:
     choices = await page.call(cases.get_new_item_choices, copy)
-    return page.render("item_editor/new_item.html", 422 if errors else 200, choices=choices, copy=copy, typed=typed, errors=errors)
+    return page.render(
+        "item_editor/new_item.html", 422 if errors else 200, choices=choices, copy=copy, typed=typed, errors=errors
+    )

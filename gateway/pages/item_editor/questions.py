@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 from itertools import count
-from typing import Any, Final
+from typing import Final
 
 from gateway.pages.item_editor import conditions, frame, paste, question_fields
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
@@ -71,14 +71,7 @@ def _leading(e: Editing) -> Iterator[Card]:
 
 def _section(e: Editing, card: str, title: str, earlier: Questions) -> Card:
     path = ("asks", title)
-
-    def rename(text: Any) -> None:
-        e.rename(path, chinese(text))
-        e.put(("translations", title), None)
-        if isinstance(text, dict):
-            e.put(("translations", chinese(text)), {tag: each for tag, each in text.items() if tag != "zh-Hans"})
-
-    text = {"zh-Hans": title} | e.get(("translations", title), {})
+    text, rename = e.key_as_text(path), partial(e.reword_key, path)
     fields = [
         Field((), e.t("editor.section-title"), value=text, write=rename, name="title"),
         *conditions.fields(e, path, earlier, e.t("editor.asked-when")),

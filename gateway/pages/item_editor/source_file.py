@@ -86,7 +86,9 @@ async def _show_refusal(page: Page, code: str, error: InvalidInput | TextChanged
     if isinstance(error, TextChanged):
         return await _show(page, code, 409, [page.translate("item-file.changed")])
     rule, value = error.faults[0]["rule"], error.faults[0]["value"]
-    return await _show(page, code, 422, value[page.translate.language] if rule == "lines" else [page.word("item-refused", rule)])
+    return await _show(
+        page, code, 422, value[page.translate.language] if rule == "lines" else [page.word("item-refused", rule)]
+    )
 
 
 async def _show(page: Page, code: str, status: int = 200, errors: Sequence[str] = ()) -> Response:

@@ -25,7 +25,11 @@ _NOT_COPIED: Final = ("version", "online", "generated", "official_code", "servic
 
 def get_choices(tx: Transaction, copy_of: str = "") -> NewItemChoices:
     access.require_editor(tx.actor)
-    return {"regions": {code: tx.places.name_of(code) for code in _regions(tx)}, "templates": _templates(), "original": queries.name_of(queries.require_own(tx, copy_of).source.get("name")) if copy_of else None}
+    return {
+        "regions": {code: tx.places.name_of(code) for code in _regions(tx)},
+        "templates": _templates(),
+        "original": queries.name_of(queries.require_own(tx, copy_of).source.get("name")) if copy_of else None,
+    }
 
 
 def begin_draft(tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "") -> str:

@@ -96,7 +96,16 @@ def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
         region = next((each for each in draft.regions if is_competent(tx.actor, tx.actor.department, each)), None)
         if not draft.base_versions and region and _has(q, draft.code, name):
             codes = [draft.code]
-            rows[draft.code] = DepartmentItem(code=draft.code, name=name, main_item=None, region=region, state="new", missing=[], documents=0, has_forms=False)
+            rows[draft.code] = DepartmentItem(
+                code=draft.code,
+                name=name,
+                main_item=None,
+                region=region,
+                state="new",
+                missing=[],
+                documents=0,
+                has_forms=False,
+            )
         for code in codes:
             rows[code].update({"draft": draft.status, "draft_code": draft.code})
     return [row for row in rows.values() if access.is_editor(tx.actor) or row.get("draft") in drafts.IN_REVIEW]
@@ -106,7 +115,14 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
     rows = _rows_with_drafts(tx, q)
     shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
     # the order does not depend on the state, so that a row stays where it was pressed
-    shown.sort(key=lambda row: ("draft" not in row, not row["documents"], (row["main_item"] or row["name"])["zh-Hans"], row["code"]))
+    shown.sort(
+        key=lambda row: (
+            "draft" not in row,
+            not row["documents"],
+            (row["main_item"] or row["name"])["zh-Hans"],
+            row["code"],
+        )
+    )
     pages = ceil(len(shown) / PAGE_SIZE)
     page = max(1, min(page, pages))
     return {

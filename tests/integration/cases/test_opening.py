@@ -87,15 +87,17 @@ def test_the_list_has_pages_and_no_statement_per_row(parks, monkeypatch):
     assert sorted(each["code"] for each in first + last) == sorted(map(parks.item, GUIDES))
     with counting(parks.database) as statements:
         parks.call("list_department_items")
-    assert len(statements) == 2
+    assert len(statements) == 3
 
 
 @pytest.mark.no_retry
 def test_only_the_supervisor_of_the_department_and_region_opens(parks):
-    for other in ({"roles": ()}, {"roles": ("officer", "editor")}, {"roles": ("operator",)}, {"hall": "gone"}):
+    for other in ({"roles": ()}, {"roles": ("operator",)}, {"hall": "gone"}):
         for request in (("set_items_online", True), ("list_department_items",)):
             with pytest.raises(NotPermitted):
                 parks.call(*request, **other)
+    with pytest.raises(NotPermitted):
+        parks.call("set_items_online", True, roles=("officer", "editor"))
     for other in ({"department": "police"}, {"hall": "chengdu-centre"}):
         with pytest.raises(NotFound):
             parks.call("set_items_online", True, parks.item("dog"), **other)

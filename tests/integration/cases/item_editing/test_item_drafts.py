@@ -4,6 +4,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 
 import pytest
 
@@ -12,6 +13,7 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing import new_items, store
 from tests.support.cases.city import Replica
+from tests.support.gateway.item_editing import HEADERS, staff_client
 
 CHENGDU = {"hall": "chengdu-centre"}
 
@@ -135,6 +137,7 @@ def test_only_editors_of_the_department_read_and_write(parks):
         ("get_item_draft", parks.code),
         ("save_item_draft", parks.code, parks.source, 1),
         ("undo_item_draft", parks.code, 1),
+        ("upload_item_source", parks.code, "", 1),
         ("discard_item_draft", parks.code, 1),
         ("begin_item_draft", "养猫登记", "511602", "", parks.code),
     ]
@@ -209,3 +212,53 @@ def test_a_copy_does_not_issue_the_originals_certificate(parks):
     assert "elderly-concession-card" in draft["certificates"]
     assert "elderly-concession-card" not in str(draft["source"])
     assert ("official_code" in draft["source"], draft["source"]["name"], draft["problems"]) == (False, "乘车卡申领", [])
+
+
+def test_the_list_shows_drafts_first_and_to_other_officers_only_in_review(parks):
+    def listed(*search, **who):
+        return [
+            (each["code"], each.get("draft")) for each in parks.call("list_department_items", *search, **who)["items"]
+        ]
+
+    code, sibling = parks.call("begin_item_draft", "养猫登记", "511602"), f"{parks.code}-510104"
+    assert listed() == [(code, "draft"), (parks.code, None), (sibling, None)]
+    assert listed("猫") == listed("", ["draft"]) == [(code, "draft")]
+    assert listed(**CHENGDU) == [(sibling, None)]
+    assert listed(roles=("officer",)) == listed(department="police") == []
+    with parks.database.transaction() as session:
+        store.set_status(session, code, "submitted")
+    assert listed(roles=("officer",)) == [(code, "submitted")]
+
+
+def test_pages_begin_a_service_and_discard_it(parks):
+    client = staff_client(parks.replica, parks.editor.department)
+    begin = partial(client.post, f"/department/items/new?copy={parks.code}", headers=HEADERS)
+    assert begin(data={"name": "", "region": "511602"}).status_code == 422
+    url = begin(data={"name": "养猫登记", "region": "511602"}).headers["location"]
+    assert url in client.get("/department/items").text
+    discard = url.replace("/service", "/discard")
+    assert 'name="revision" value="1"' in client.get(discard).text
+    assert [client.post(discard, data={"revision": each}, headers=HEADERS).status_code for each in "01"] == [409, 303]
+    assert url not in client.get("/department/items").text
+
+
+def test_a_downloaded_source_is_uploaded_and_a_wrong_file_changes_nothing(parks):
+    client, home = staff_client(parks.replica, parks.editor.department), f"/department/items/{parks.code}"
+
+    def upload(content):
+        return client.post(f"{home}/file", data={"revision": "0"}, files={"file": ("a.yaml", content)}, headers=HEADERS)
+
+    source = client.get(f"{home}/source.yaml").content
+    line = f".yaml:{len(source.splitlines()) + 1}:"
+    for content, expected in (
+        (source + b"fees: 20", line),
+        (source + b"fee: ]", line),
+        (source.replace(b"-dog", b"-cat"), "不能更改"),
+        (b"\xff\xff\0", "UTF-8"),
+        (b"", ".yaml:1"),
+        (b"#" * 600_000, "不能超过 500 KB"),
+    ):
+        assert expected in upload(content).text
+    assert (upload(source).status_code, parks.stored()) == (303, None)
+    assert [upload(source + fee).status_code for fee in (b"fee: 20", b"fee: 30")] == [303, 409]
+    assert parks.get()["source"] == parks.source | {"fee": 20}

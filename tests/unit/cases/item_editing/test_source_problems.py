@@ -48,7 +48,9 @@ def test_a_missing_key_is_named_and_a_warning_does_not_block():
 
 
 def test_what_was_valid_before_hides_no_later_error():
-    found = [problems_of(DOG | {"asks": {"犬": {"q1": {"title": "犬名", "max": most}}}}) for most in (1, True, 1.0, 1.0)]
+    found = [
+        problems_of(DOG | {"asks": {"犬": {"q1": {"title": "犬名", "max": most}}}}) for most in (1, True, 1.0, 1.0)
+    ]
     assert [bool(each) for each in found] == [False, True, True, True]
 
 

@@ -30,7 +30,7 @@ def test_each_row_has_its_button_or_its_reason() -> None:
     page = gateway.get("/department/items?lang=en&q=dog").text
     assert re.findall('name="open" value="(.*?)"', page) == ["*", "guide", "no-documents"]
     assert re.findall('name="close" value="(.*?)"', page) == ["*", "open"]
-    assert re.findall("/department/items/(.*?)/forms", page) == ["guide"]
+    assert re.findall("/department/items/([a-z-]*)/forms", page) == ["guide"]
     assert "The statutory time limit is missing" in page
     assert not re.search("no-source|long-form|missing-limit|no-documents", re.sub("<[^>]*>", "", page))
     assert "?q=dog&amp;page=2" in page

@@ -1,0 +1,64 @@
+"""What the pages "service" and "procedure" share: fields that are labelled by their keys, the fee, and the answers."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Final
+
+from gateway.pages.item_editor import conditions
+from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+
+STANDARD_ANSWERS: Final = ("full_name", "id_document", "id_number")
+
+
+def field(e: Editing, key: str, kind: Kind = "text", at: Path = (), **parts: Any) -> Field:
+    """Return the field for a dotted `key` below `at`. Its label and its hint are named after the key."""
+    hint = e.t(f"item-hint.{key}") if f"item-hint.{key}" in e.t.keys else ""
+    return Field((*at, *key.split(".")), **{"label": e.t(f"item-field.{key}"), "kind": kind, "hint": hint, **parts})
+
+
+def options(e: Editing, prefix: str, codes: str) -> dict[str, str]:
+    return {code: e.t(f"{prefix}{code}") for code in codes.split()}
+
+
+def fee_fields(e: Editing, at: Path = ()) -> list[Field]:
+    """A fee is a plain number, unless it has words of its own or a period."""
+    path = (*at, "fee")
+    before = found if isinstance(found := e.get(path), dict) else {"amount": found}
+    fee = dict(before)
+
+    def write(key: str, value: Any) -> None:
+        fee[key] = value
+        if key == "amount" and before.get("amount") is not None and fee.get("text") == before.get("text"):
+            # citizens read these words, which would still name the previous amount
+            fee["text"] = ""
+        amount, own = fee.get("amount"), {name: fee[name] for name in ("text", "per") if fee.get(name)}
+        if own and amount is not None:
+            own = {"amount": str(amount), "text": {"zh-Hans": f"{amount}元", "en": f"{amount} yuan"}} | own
+        e.put(path, own if own and (key != "amount" or amount or fee.get("text")) else amount)
+
+    def bound(key: str) -> dict[str, Any]:
+        return {"at": at, "value": fee.get(key), "write": partial(write, key)}
+
+    periods = {"": "–"} | options(e, "item-option.per-", "once month year piece")
+    return [
+        field(e, "fee", "number", **bound("amount")),
+        field(e, "fee.text", is_rare=not fee.get("text"), **bound("text")),
+        field(e, "fee.per", "select", options=periods, is_rare=True, **bound("per")),
+    ]
+
+
+def answers(e: Editing, kind: str = "") -> dict[str, str]:
+    """Return the titles of the form's answers outside of rows, or of those of one kind."""
+    found = {}
+    if (facts := e.get(("applicant",), ())) is not False:
+        for code in (*STANDARD_ANSWERS, "telephone", *facts):
+            found[code] = e.t.word("item-answer", code), "date" if code == "birth_date" else "text"
+    for code, question in conditions.all_questions(e).items():
+        title, own = chinese(question.get("title")), conditions.kind_of(question)
+        if own in ("period", "time-period"):
+            for end in ("from", "to"):
+                found[f"{code}_{end}"] = e.t(f"item-answer.{end}", title=title), "date" if own == "period" else own
+        elif own != "rows":
+            found[code] = title, own
+    return {code: title for code, (title, own) in found.items() if kind in ("", own)}

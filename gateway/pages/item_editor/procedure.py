@@ -1,0 +1,132 @@
+"""The editor's page "procedure": time limits, fee, steps, the result, and what the office fills in."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Any, Final
+
+from gateway import city
+from gateway.pages.item_editor import frame, paste
+from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
+from gateway.pages.item_editor.item_fields import STANDARD_ANSWERS, answers, fee_fields, field, options
+from gateway.pages.item_editor.questions import question_list
+
+_DECISION: Final = {"zh-Hans": "审核", "en": "Review and decision"}
+
+
+def cards(e: Editing) -> list[Card]:
+    t = e.t
+    limits = [
+        field(e, "promised_days", "number"),
+        field(e, "statutory_days", "number"),
+        field(e, "day_unit", "select", options=options(e, "item-option.", "working calendar"), default="working"),
+        field(e, "guide.time_limits", is_rare=not e.get(("guide", "time_limits"))),
+    ]
+    fee = [*fee_fields(e), field(e, "guide.fee", is_rare=not e.get(("guide", "fee")))]
+    result = list(_result(e))
+    kept = e.rest(("result",), ["code", "asks", *(str(each.path[1]) for each in result)])
+    return [
+        Card("limits", t("item-card.limits"), fields=limits),
+        Card("cost", t("item-card.fee"), fields=fee),
+        _steps(e),
+        Card("result", t("item-card.result"), ("result",), result, kept=kept),
+        question_list(e, "granted", t("item-card.granted"), ("result", "asks")),
+    ]
+
+
+def _steps(e: Editing) -> Card:
+    t, indexes = e.t, range(len(e.get(("steps",), ())))
+    if any(e.get(("steps", index, "next")) is not None for index in indexes):
+        steps = [_step_of_graph(e, index) for index in indexes]
+        return Card("steps", t("item-card.steps"), ("steps",), cards=steps, hint=t("item-card.steps-graph"))
+    usual = [field(e, f"usual_steps.{each}.days", "number", is_rare=True) for each in ("accept", "issue")]
+    usual.append(field(e, "usual_steps.issue.name", is_rare=True))
+    adding = Action(
+        "add",
+        t("item-card.steps-add"),
+        partial(_add_steps, e),
+        t("item-card.steps-paste"),
+        t("item-card.steps-example"),
+    )
+    return Card(
+        "steps",
+        t("item-card.steps"),
+        ("steps",),
+        usual,
+        [_step(e, index) for index in indexes],
+        [adding],
+        t("item-card.steps-hint"),
+        kept=e.rest(("usual_steps",), ("accept", "issue")),
+    )
+
+
+def _step(e: Editing, index: int) -> Card:
+    at, card = ("steps", index), f"step-{index}"
+    by, roles = e.get((*at, "by"), "officer"), options(e, "item-option.by-", "officer clerk applicant")
+    departments = {each["code"]: e.t.pick(each["name"]) for each in city.current().open_departments}
+
+    def write_files(name: Any) -> None:
+        e.put((*at, "files", "name") if name else (*at, "files"), name or None)
+
+    fields = [
+        _name_of_step(e, index),
+        field(e, "by", "select", at, options=roles, default="officer"),
+        field(e, "days", "number", at),
+        field(e, "min_days", "number", at),
+        field(e, "files.name", "text", at, write=write_files),
+        field(e, "another_officer", "flag", at),
+        field(e, "department", "select", at, options={"": "–"} | departments, is_rare=True),
+    ]
+    kept = e.rest(at, ["code", "asks", *(str(each.path[2]) for each in fields)]) | e.rest((*at, "files"), ["name"])
+    has_record = by != "applicant" or e.get((*at, "asks"))
+    record = [question_list(e, f"{card}-record", e.t("item-card.record"), (*at, "asks"))] if has_record else []
+    tags = [roles.get(by, ""), e.t("item-card.decides") if index == _index_of_decision(e) else ""]
+    return e.entry(card, chinese(e.get((*at, "name"))), at, fields=fields, cards=record, tags=tags, kept=kept)
+
+
+def _step_of_graph(e: Editing, index: int) -> Card:
+    at = ("steps", index)
+    fields, kept = [_name_of_step(e, index), field(e, "days", "number", at)], e.rest(at, ("name", "days"))
+    return e.entry(f"step-{index}", chinese(e.get((*at, "name"))), at, fields=fields, kept=kept, group="")
+
+
+def _name_of_step(e: Editing, index: int) -> Field:
+    return Field(("steps", index, "name"), e.t("item-field.step"))
+
+
+def _index_of_decision(e: Editing) -> int | None:
+    last = len(e.get(("steps",), ())) - 1
+    return last if last >= 0 and e.get(("steps", last, "by"), "officer") == "officer" else None
+
+
+def _add_steps(e: Editing, text: str) -> str:
+    """New steps come before the decision. Otherwise adding a site visit would make that the step which decides."""
+    if not (names := paste.lines_of(text)):
+        raise Refused(e.t("item-card.nothing-typed"))
+    *earlier, decision = [*e.get(("steps",), ()), *([{"name": _DECISION}] if _index_of_decision(e) is None else [])]
+    e.put(("steps",), [*earlier, *({"code": e.new_code("step-"), "name": name} for name in names), decision])
+    return f"step-{len(earlier)}"
+
+
+def _result(e: Editing) -> Iterator[Field]:
+    stated = e.get(("result", "fields"), [] if e.get(("applicant",)) is False else STANDARD_ANSWERS)
+
+    def write_stated(chosen: list[str]) -> None:
+        # the order stays, because the first answer names the holder
+        e.put(("result", "fields"), [each for each in dict.fromkeys([*stated, *chosen]) if each in chosen])
+        e.put(("result", "labels"), e.rest(("result", "labels"), set(stated) - set(chosen)) or None)
+
+    forms = options(e, "item-option.", "decision certificate record payment")
+    documents = {code: chinese(e.get(("documents", code, "name"))) for code in e.rest(("documents",), ())}
+    yield field(e, "result.name")
+    yield field(e, "result.form", "select", options=forms, default="decision")
+    yield field(e, "result.valid_months", "number")
+    yield field(e, "result.electronic", "flag")
+    yield field(e, "result.fields", "checks", options=answers(e), value=stated, write=write_stated)
+    yield field(e, "result.delivery", "checks", options=options(e, "delivered-by.", "download counter post"))
+    yield field(e, "result.photo", "select", options={"": "–"} | documents, is_rare=True)
+    yield field(e, "result.renewable_days_before_end", "number", is_rare=True)
+
+
+router = frame.router_of("procedure", cards)

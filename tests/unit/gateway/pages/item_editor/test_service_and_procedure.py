@@ -1,0 +1,85 @@
+"""What editors enter on the pages "service" and "procedure" becomes a valid source."""
+
+from __future__ import annotations
+
+import re
+
+from services.cases.catalogue.source.compiler import compile_source
+from tests.support.gateway.item_editor import Drafts
+
+
+def test_a_new_fee_never_keeps_the_words_of_the_previous_one() -> None:
+    drafts = Drafts(fee={"amount": "20", "text": "每证20元"})
+    page = drafts.open("procedure")
+    for typed, words in (
+        ({"cost.fee": "0"}, "不收费"),
+        ({"cost.fee": "12.5", "cost.fee.text": "每本12.5元"}, "每本12.5元"),
+        ({"cost.fee": "30", "cost.fee.per": "year"}, "30元"),
+        ({"cost.fee": "0"}, "不收费"),
+    ):
+        page = page.send(typed)
+        fee = compile_source(drafts.source, online=True)[0]["fee"]
+        assert (fee["amount"], fee["text"]["zh-Hans"], drafts.errors) == (typed["cost.fee"], words, [])
+
+
+def test_pasted_steps_come_before_the_decision() -> None:
+    drafts = Drafts()
+    page = drafts.open("procedure").send({"steps:add": "1. 现场核查\n2. 公示"}, do="steps:add")
+    page.send({"step-0.days": "2", "step-0.files.name": "现场照片"})
+    steps = compile_source(drafts.source, online=True)[0]["steps"][3:6]
+    assert [each["name"]["zh-Hans"] for each in steps] == ["现场核查", "公示", "审核"]
+    assert (steps[0]["days"], steps[0]["files"]["name"]["zh-Hans"], drafts.errors) == (2, "现场照片", [])
+
+
+def test_a_step_and_a_result_that_are_only_names_take_questions() -> None:
+    drafts = Drafts(steps=["核查", "审批"], result="许可证")
+    drafts.open("procedure", "step-0").paste("step-0-record", "核查意见").paste("granted", "许可范围")
+    assert (drafts.source["steps"][0]["name"], drafts.source["result"]["name"], drafts.errors) == ("核查", "许可证", [])
+    assert len(drafts.source["steps"][0]["asks"]) == len(drafts.source["result"]["asks"]) == 1
+
+
+def test_the_result_keeps_naming_its_holder_first() -> None:
+    asks = {"店": {"shop": "店名", "time": {"title": "期限", "kind": "period"}}}
+    drafts = Drafts(asks=asks, result={"fields": ["shop", "id_number"], "labels": {"id_number": "号码"}})
+    drafts.open("procedure").send({"result.fields": ["full_name", "shop", "time_to"]})
+    assert (drafts.source["result"], drafts.errors) == ({"fields": ["shop", "full_name", "time_to"]}, [])
+
+
+def test_a_condition_on_the_age_asks_for_the_birthday() -> None:
+    drafts = Drafts()
+    page = drafts.open("service").send(do="conditions:months_ago")
+    assert "这个条件要用到日期" in page.html
+    page.send(do="conditions:age").send({"condition-0.age.from": "60", "condition-0.otherwise": "须满60周岁"})
+    assert drafts.source["conditions"] == [{"field": "birth_date", "age": {"from": 60}, "otherwise": "须满60周岁"}]
+    assert drafts.errors == []
+
+
+def test_a_district_differs_only_in_what_is_entered() -> None:
+    drafts = Drafts(fee=20)
+    drafts.open("service").send({"districts.add": "510104"})
+    page = drafts.open("service", "district-510104").send(
+        {"district-510104.fee": "0", "district-510104.guide.phone": "1"}
+    )
+    page = page.send({"district-510104.guide.phone": ""})
+    assert (drafts.source["regions"], drafts.errors) == ({"510104": {"fee": 0}}, [])
+    page.send(do="district-510104:remove")
+    assert drafts.source == drafts.history[0]
+
+
+def test_questions_and_answers_are_pasted_and_reworded_but_not_overwritten() -> None:
+    drafts = Drafts()
+    page = drafts.open("service").send({"faq:add": "能代办吗\n收费吗\t不收"}, do="faq:add")
+    page = page.send({"faq-0.question": "<b>可以代办吗", "faq-0.answer": "可以"})
+    page = page.send({"faq:add": "收费吗\t收"}, do="faq:add")
+    assert list(drafts.source["questions"].items()) == [("<b>可以代办吗", "可以"), ("收费吗", "不收")]
+    assert "<b>可以" not in page.html
+
+
+def test_what_has_no_field_is_shown_and_stays() -> None:
+    drafts = Drafts(offered={"from_age": 60}, keywords={"zh-Hans": ["开店"], "zh-Hant": ["開店"], "en": ["shop"]})
+    page = drafts.open("service").send({"about.keywords": "饭馆\n小吃", "who.assurance": "2", "where.channels": []})
+    assert "from_age: 60" in page.html
+    changed = {"keywords": {"zh-Hans": ["饭馆", "小吃"], "en": ["shop"]}, "assurance": 2, "channels": []}
+    assert drafts.source == drafts.history[0] | changed
+    assert [keys for keys, _ in drafts.errors] == [["channels"]]
+    assert not re.search(r"item-(field|option|card)\.", page.html + drafts.open("procedure").html)
