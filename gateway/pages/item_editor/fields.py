@@ -113,7 +113,7 @@ class Editing:
             return
         parent: Any = self.source
         for depth, key in enumerate(path[:-1]):
-            child = _long_form(parent[key] if isinstance(parent, list) else parent.get(key), path[:depth])
+            child = _long_form(parent[int(key)] if isinstance(parent, list) else parent.get(key), path[:depth])
             parent[key] = child if isinstance(child, dict | list) else {}
             parent = parent[key]
         if value is not None:
@@ -154,7 +154,7 @@ class Editing:
 
     def entry(self, card: str, title: str, path: Path, **parts: Any) -> Card:
         """Return the card of an entry in a list or a mapping."""
-        parts = {"is_folded": True, "group": "/".join(map(str, path[:-1]))} | parts
+        parts = {"is_folded": True, "group": "/".join(map(str, path[:-1])), **parts}
         return Card(card, title or self.t("editor.unnamed"), path, **parts)
 
     def rest(self, path: Path, known: Collection[str]) -> dict[str, Any]:

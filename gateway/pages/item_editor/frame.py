@@ -124,12 +124,14 @@ class _EditorPage:
         # unlike dictionaries, their JSON differs if only the order has changed
         is_changed = json.dumps(editing.source) != json.dumps(self.draft["source"])
         if pressed == "undo" and not is_changed:
-            self.draft |= await call(cases.undo_item_draft, code, revision)
+            saved = await call(cases.undo_item_draft, code, revision)
         elif is_changed and pressed != "undo":
             step = self.outcome.written[0] if len(self.outcome.written) == 1 and not pressed else ""
-            self.draft |= await call(cases.save_item_draft, code, editing.source, revision, step)
-        elif pressed != "submit":
-            self.draft |= await call(cases.get_item_draft, code)
+            saved = await call(cases.save_item_draft, code, editing.source, revision, step)
+        else:
+            saved = await call(cases.get_item_draft, code)
+        # the papers come only with the first read
+        self.draft = {**self.draft, **saved}
 
     def render(self) -> Response:
         editing = Editing(self.draft, self.page.translate, self.opened)

@@ -28,7 +28,7 @@ _SECTION: Final = "申请信息"
 
 def cards(e: Editing) -> list[Card]:
     t = e.t
-    kept = {key: e.source[key] for key in ("form", "layout", "rules") if key in e.source}
+    kept: dict[str, Any] = {key: e.source[key] for key in ("form", "layout", "rules") if key in e.source}
     others = [Card("rules", t("editor.rules"), kept=kept)] if kept else []
     if "form" in e.source:
         return others
