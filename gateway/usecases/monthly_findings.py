@@ -110,12 +110,15 @@ def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalog
 
 def _change(kind: str, found: Found, owner_filters: Mapping[str, str] | None) -> Change | None:
     """Return a link that helps to fix a finding about cases, or None. `owner_filters` is None for operators, who
-    neither assign work nor call other departments."""
+    do not edit items, assign work or call other departments."""
     if kind == "only-seen":
         # the applicants did as they should, so no other description helps
         return None
     if kind not in ("slow-staff", "slow-department", "slow-register"):
-        return Change(DESCRIPTION, f"/items/{found['item']}{'#documents' if found['kind'] == 'document' else ''}")
+        is_document = found["kind"] == "document"
+        if owner_filters is None:
+            return Change(DESCRIPTION, f"/items/{found['item']}{'#documents' if is_document else ''}")
+        return Change("review.edit", f"/department/items/{found['item']}/{'documents' if is_document else 'service'}")
     if owner_filters is None:
         return None
     if kind == "slow-staff":

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contracts.errors import NotFound
 from contracts.item_editing import ItemDraft
+from services.cases.catalogue import imported_guides
 from services.cases.catalogue import document_kinds
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import split_by_region
@@ -79,6 +80,7 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "is_new": draft.base is None,
         "online": any(tx.catalogue.get(code).is_online for code in draft.base_versions if code in tx.catalogue),
         "can_undo": store.has_history(tx.session, draft.code),
+        "has_changed_guide": check and imported_guides.load_changed(tx.session, draft.code) is not None,
         "saved_at": draft.saved_at.isoformat() if draft.saved_at else None,
         "saved_by_me": draft.saved_by == tx.actor.subject,
         "own_regions": None if own == draft.regions else own,

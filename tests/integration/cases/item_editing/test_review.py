@@ -21,14 +21,11 @@ from services.cases.catalogue.publishing import seed
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.review import impact
 from tests.support.cases.city import Replica
-from tests.support.gateway.fakes import BASE
-from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.item_editing import HEADERS, staff_client
 
 ROLES = {"eve": ("officer", "editor"), "otto": ("officer",), "sue": ("officer", "supervisor")}
 DOG = {"size": {"title": "体型", "choices": {"small": "小型", "large": "大型"}}, "colour": "毛色"}
 DOG |= {"born": {"title": "犬只生日", "kind": "date"}}
-RPCS = ("get_item_review", "review_item_draft", "mark_item_guide_seen", "get_item_draft")
-RPCS += ("get_item_versions", "go_back_to_item_version", "set_item_withdrawn")
 
 
 class Parks:
@@ -76,13 +73,9 @@ class Parks:
         return self.call("ann", "submit_case", self.code, self.example | answers)["number"]
 
     def html(self, who, path="review", status=200, **posted):
-        def answer(name):
-            return lambda *arguments: json.loads(json.dumps(self.call(who, name, *arguments)))
-
-        answers = {f"cases.{name}": answer(name) for name in RPCS}
-        client = signed_in(answers, roles=ROLES[who], department=self.department)[1]
+        client = staff_client(self.replica, self.department, ROLES[who], who)
         url = f"/department/items/{self.code}/{path}{'&' if '?' in path else '?'}revision={self.draft()['revision']}"
-        response = client.request("POST" if posted else "GET", url, data=posted, headers={"Origin": BASE})
+        response = client.request("POST" if posted else "GET", url, data=posted, headers=HEADERS)
         response = client.get(response.headers["location"]) if response.is_redirect else response
         assert response.status_code == status
         return response.text
@@ -223,6 +216,7 @@ def test_an_import_keeps_the_edit_and_its_difference_is_shown(parks):
     assert "指南有更新" not in parks.page("eve")
     parks.import_guide(promised_days=1)
     assert (parks.item()["fee"]["amount"], parks.item()["promised_days"]) == ("5", 3)
+    assert "指南有更新" in parks.page("eve", "questions")
     assert "承诺办结天数：3 → 1" in parks.page("eve", seen="of an earlier import")
     digest = parks.call("eve", "get_item_review", parks.code)["guide"]["digest"]
     assert "指南有更新" not in parks.page("eve", seen=digest)

@@ -91,8 +91,7 @@ def test_each_leads_to_the_very_cases_and_texts_and_to_what_can_be_changed() -> 
     assert 'href="/cases?found=2026-11.slow.residence-permit.decide.staff"' in page
     assert 'href="/work#colleagues"' in page
     assert 'href="/work/said?group=messages.parking&amp;month=2026-11"' in page
-    assert 'href="/items/residence-permit#documents"' in page
-    assert "由运维人员发布" in page
+    assert 'href="/department/items/residence-permit/documents"' in page
     assert "门口&lt;没有&gt;地方停车。" in page
 
 
@@ -105,7 +104,7 @@ def test_each_leads_to_the_very_cases_and_texts_and_to_what_can_be_changed() -> 
             "hospital",
             "/cases?handler=civil-affairs&amp;item=",
         ),
-        ("applicant", None, '/items/residence-permit"'),
+        ("applicant", None, "/department/items/residence-permit/service"),
     ],
 )
 def test_a_slow_step_leads_to_whoever_can_speed_it_up(awaited: str, whom: str | None, address: str) -> None:
@@ -113,7 +112,8 @@ def test_a_slow_step_leads_to_whoever_can_speed_it_up(awaited: str, whom: str | 
     assert f'href="{address}' in opened(slow)[1].get("/work/mend").text
     # operators share out no work, and call nobody
     page = opened(slow, **OPERATOR)[1].get("/work/mend?department=civil-affairs").text
-    assert (f'href="{address}' in page) is (awaited == "applicant")
+    assert f'href="{address}' not in page
+    assert ('href="/items/residence-permit"' in page) is (awaited == "applicant")
 
 
 @pytest.mark.parametrize("awaited", ["staff", "applicant", "department", "register"])
