@@ -47,6 +47,9 @@ class OfficeObjects:
         # a post that does not exist, because no site is configured to which bulletins could be posted
         return {"bulletin": _last_segment(page), "file": file, "post": str(uuid.uuid4())}
 
+    def item_review(self) -> Parameters:
+        return self.item_forms()
+
     def item_forms(self) -> Parameters:
         return {"code": "elderly-card"}
 

@@ -57,6 +57,7 @@ objects:
   mandate-request: citizen stranger agent
   subscription: officers program system
   place: signed-in
+  item-review: officers
   bulletin: office
   letters: officers
   standard-text: office
@@ -341,6 +342,11 @@ routes:
   GET /bulletins/{bulletin}: {names: bulletin, may: ""}
   GET /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
   HEAD /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
+  GET /department/items/{code}/review: {names: item-review}
+  POST /department/items/{code}/review: {names: item-review, sends: {do: x}}
+  GET /department/items/{code}/versions: {names: item-review, may: supervisor}
+  POST /department/items/{code}/versions: {names: item-review, may: supervisor}
+  POST /department/items/{code}/withdrawal: {names: item-review, may: supervisor, sends: {do: restore}}
   GET /department/items/{code}/forms: {names: item-forms}
   POST /department/items/{code}/forms: {names: item-forms, sends: {kind: blank}}
   GET /department/texts/{text}: {names: standard-text, may: supervisor}

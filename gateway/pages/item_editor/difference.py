@@ -108,7 +108,7 @@ class _Words:
         if not item:
             return {"result": {}}
         form = Form.of(item)
-        outline = {"assurance": 1} | _without(item, *_OF_ITEM)
+        outline = {"assurance": 1, "rules": _other_rules(item.get("form", {}))} | _without(item, *_OF_ITEM)
         outline["form"] = self._questions(form.questions, form)
         for section in item.get("layout", ()):
             for name in section["fields"]:
@@ -171,6 +171,9 @@ class _Words:
         elif isinstance(old, dict) and isinstance(new, dict):
             for inner in _in_order(old | new):
                 yield from self.compare(old.get(inner), new.get(inner), (*labels, self._key(inner)), inner)
+        elif key == "conditions" and isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+            for pair in zip(old, new, strict=True):
+                yield from self.compare(*pair, labels, "")
         elif old != new and (self.text(old, key) or self.text(new, key)):
             yield Change(label, self.text(old, key), self.text(new, key))
 
@@ -218,6 +221,21 @@ class _Words:
             case _ if value in self.names and key not in _FAMILIES:
                 return self.translate.pick(self.names[value])
         return self.translate.word(_FAMILIES.get(key, "item-value"), value)
+
+
+def _other_rules(schema: Description) -> list[Any]:
+    """Return the rules of a form that do more than require a question, which is worded at that question."""
+    own = _without(schema, "$schema", "type", "properties", "required", "additionalProperties", "allOf", "x-order")
+    plain = {"if", "then"}
+    return [
+        each
+        for each in (own, *schema.get("allOf", ()))
+        if each and not (isinstance(each, dict) and each.keys() == plain and _only_requires(each["then"]))
+    ]
+
+
+def _only_requires(schema: Any) -> bool:
+    return isinstance(schema, dict) and schema.keys() == {"required"}
 
 
 def _certificate_of(item: Description) -> str | None:

@@ -29,8 +29,10 @@ class ReplicaRpc(FakeRpc):
         return json.loads(json.dumps(self.replica.call(call.method, *args, **kwargs)))
 
 
-def staff_client(replica: Replica, department: str, roles: tuple[str, ...] = ("officer", "editor")) -> GatewayClient:
-    session = web_session(roles=list(roles), department=department)
+def staff_client(
+    replica: Replica, department: str, roles: tuple[str, ...] = ("officer", "editor"), subject: str = "sub-1"
+) -> GatewayClient:
+    session = web_session(roles=list(roles), department=department, sub=subject)
     client = make_gateway_client(ReplicaRpc(replica, {"identity.get_web_session": session}))
     client.cookies.set("onehall_web", "w-1")
     return client

@@ -72,6 +72,7 @@ class Drafts:
     def get(self, *_: Any) -> dict[str, Any]:
         return {
             "code": self.source["code"], "source": deepcopy(self.source), "revision": self.revision, "status": "draft",
+            "has_changed_guide": False,
             "is_new": True, "online": False, "can_undo": len(self.history) > 1, "saved_at": None, "saved_by_me": False,
             "own_regions": None, "problems": problems_of(self.source), "certificates": [],
             "papers": {"household-register": {"zh-Hans": "居民户口簿"}},

@@ -7,7 +7,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db import change_log
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from contracts.errors import InvalidInput, NotPermitted
 from contracts.item_review import ItemVersion, ItemVersions
 from contracts.regions import is_competent
 from services.cases.catalogue import store as catalogue_store
@@ -62,7 +62,7 @@ def go_back(tx: Transaction, code: str, version: int, revision: int) -> None:
     draft = queries.require_own(tx, code)
     item = _own_item(tx, draft, code)
     if item is None or not 0 < version <= item.version or (earlier := tx.item(item.code, version)).is_withdrawn:
-        raise NotFound("item", code)
+        raise InvalidInput([field_error("/version", "known", version)])
     source = tx.session.execute(_SOURCE, {"code": item.code, "version": version}).scalar()
     commands.save_draft(tx, draft.code, source or lift(earlier.description), revision)
 
