@@ -3,6 +3,8 @@
 import secrets
 from typing import Any, Final, Literal, NotRequired, TypedDict
 
+from contracts.item_bundles import Bundle
+
 MAX_QUESTIONS: Final = 200
 MAX_DOCUMENTS: Final = 50
 MAX_BYTES: Final = 500_000
@@ -46,6 +48,7 @@ class ItemDraft(TypedDict):
     problems: list[Problem]
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
+    bundle: NotRequired[Bundle]
 
 
 class NewItemChoices(TypedDict):

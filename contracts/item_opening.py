@@ -32,6 +32,8 @@ class DepartmentItems(TypedDict):
     counts: dict[State | Status, int]
     page: int
     pages: int
+    bundles: dict[str, dict[str, str] | str]
+    """The names of other departments' bundles that wait for this one's agreement, by code."""
 
 
 class ItemsChanged(TypedDict):

@@ -106,8 +106,10 @@ from gateway.pages.filing import (
 )
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
+from gateway.pages.item_editor import agreement as item_agreement
 from gateway.pages.item_editor import documents as item_documents
 from gateway.pages.item_editor import new_item, source_file
+from gateway.pages.item_editor import parts as item_parts
 from gateway.pages.item_editor import preview as item_preview
 from gateway.pages.item_editor import procedure as item_procedure
 from gateway.pages.item_editor import questions as item_questions
@@ -282,6 +284,8 @@ _add(item_service.router)
 _add(item_procedure.router)
 _add(item_questions.router)
 _add(item_documents.router)
+_add(item_parts.router)
+_add(item_agreement.router)
 _add(standard_texts.router)
 _add(case_systems.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from types import MappingProxyType
-from typing import Final
+from typing import Any, Final
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
@@ -93,20 +93,34 @@ async def correct_case(page: ThisPage, number: str) -> Response:
 
 
 def _row_page(page: Page, file: CaseFile, form: FilledForm, posted: FormData, row: str) -> Response | None:
+    if not _answer_action(file):
+        return None
+    notes = [*action_forms.missing_of(file, page.translate), *filter(None, [action_forms.request_note(file)])]
+    return row_page(page, file["item"], form, posted, row, requested=action_forms.requested_fields(file), notes=notes)
+
+
+def row_page(
+    page: Page,
+    item: dict[str, Any],
+    form: FilledForm,
+    posted: FormData,
+    row: str,
+    *,
+    requested: Collection[str] = (),
+    notes: Sequence[str] = (),
+) -> Response | None:
     """Respond with the page of a row if it was just opened, or if its answers have led to more questions."""
-    part = page_of_row(form, file["item"], row).without_gaps()
+    part = page_of_row(form, item, row).without_gaps()
     shown = part.newly_asked(posted) if FROM_ROW in posted else part
-    if not (shown and shown.sections and _answer_action(file)):
+    if not (shown and shown.sections):
         return None
     return page.render(
         "cases/correct_row.html",
-        case=file["case"],
-        item=file["item"],
-        form=shown.for_browser(None).with_requested(action_forms.requested_fields(file)),
-        row=row,
+        item=item,
+        form=shown.for_browser(None).with_requested(requested),
+        action=f"{page.request.url.path}#{row}",
         hidden=[*passed_on(posted, form, FROM_ROW), (FROM_ROW, row)],
-        note=action_forms.request_note(file),
-        missing=action_forms.missing_of(file, page.translate),
+        notes=notes,
     )
 
 

@@ -8,10 +8,13 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput
+from gateway.pages.cases.corrections import FROM_ROW, row_page
 from gateway.pages.documents.attachments import described, is_attached
 from gateway.pages.documents.declarations import declared
 from gateway.pages.documents.evidence import unused_in_parts
+from gateway.pages.forms.rows import pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.whole_form import posted_over
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
@@ -129,7 +132,9 @@ async def show_part(page: ThisPage, number: str, part: str) -> Response:
 async def correct_part(page: ThisPage, number: str, part: str) -> Response:
     found = await page.call(cases.get_joint_part, number, part)
     posted = await page.form()
-    form = FilledForm.posted(found["item"], posted, page.translate)
+    form = posted_over(found["item"], found["form"], posted, page.translate)
+    if row := pressed_row(posted, found["item"]) or pressed_row(posted, found["item"], FROM_ROW):
+        return row_page(page, found["item"], form, posted, row) or _part_page(page, number, found["item"], form)
     if more := form.newly_asked(posted):
         return _part_page(page, number, found["item"], more)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
@@ -146,4 +151,4 @@ async def correct_part(page: ThisPage, number: str, part: str) -> Response:
 
 
 def _part_page(page: Page, number: str, item: dict[str, Any], form: FilledForm, status: int = 200) -> Response:
-    return page.render("cases/joint_part.html", status=status, number=number, item=item, form=form)
+    return page.render("cases/joint_part.html", status=status, number=number, item=item, form=with_lists(form, item))

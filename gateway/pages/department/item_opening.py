@@ -42,7 +42,7 @@ async def list_department_items(
     q: SearchText = "",
     tab: SearchText = "",
     number: PageNumber = 1,
-    done: Literal["open", "close", "discard"] | None = None,
+    done: Literal["open", "close", "discard", "answer"] | None = None,
     count: Count = 0,
     left: Count = 0,
 ) -> Response:

@@ -41,7 +41,7 @@ async def review_item(page: ThisPage, code: str, revision: Number = 0) -> Respon
         fault = invalid.faults[0]
         message = page.translate(_FAULTS.get(fault["rule"], "review.reason-needed"), most=MAX_REASON)
         return await _show(page, code, posted, 422, (fault["pointer"].replace("/", "#"), message))
-    return RedirectResponse(here + ("?published=1" if status == "unchanged" else ""), 303)
+    return RedirectResponse(here + ("?published=1" if (action, status) == ("approve", "unchanged") else ""), 303)
 
 
 async def _show(

@@ -16,6 +16,7 @@ from services.cases import store as case_store
 from services.cases.attachments import result_file, step_files, store
 from services.cases.attachments.domain import Attachment
 from services.cases.case_number import is_case_number
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.joint_parts import domain as joint_rules
 from services.cases.joint_parts import store as joint_store
 from services.cases.transaction import Transaction
@@ -138,7 +139,8 @@ def for_answer(tx: Transaction, upload_target: UploadTarget, document: str) -> U
         if part.case is None or part.case.status not in states.AWAITING:
             continue
         correction_requests = requests_in(case_store.load_history(tx.session, part.case.number))
-        if correction_requests and document in correction_requests[-1].documents:
+        requested = correction_requests[-1].documents if correction_requests else ()
+        if document in (joint_code(part.documents, each) for each in requested):
             return replace(upload_target, number=part.case.number, answers=part.case.sequence)
     return upload_target
 

@@ -29,6 +29,8 @@ from services.cases.attachments.access import (
 from services.cases.attachments.commands import list_existing, require_document
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import to_check_view
+from services.cases.catalogue.joint_parts import joint_code
+from services.cases.joint_parts.store import load_parts
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
 
@@ -61,7 +63,12 @@ def begin_attachment(
         sent = _sent_before(
             tx,
             key_hash,
-            (upload_target.draft, upload_target.joint or upload_target.number, document, named),
+            (
+                upload_target.draft,
+                upload_target.joint or upload_target.number,
+                _stored_code(tx, upload_target, document),
+                named,
+            ),
             idempotency_key,
         )
         if sent is not None:
@@ -75,6 +82,11 @@ def begin_attachment(
     attachment = _new_attachment(tx, upload_target, document_rules.code, named, size)
     store.insert(tx.session, tx.ciphers.files, attachment, metadata, key_hash)
     return to_check_view(attachment, document_rules)
+
+
+def _stored_code(tx: Transaction, target: UploadTarget, document: object) -> object:
+    parts = load_parts(tx.session, target.joint) if target.joint and not target.is_whole else ()
+    return next((joint_code(part.documents, str(document)) for part in parts if part.item == target.item), document)
 
 
 def _require_length(length: object) -> int:

@@ -33,7 +33,9 @@ from services.cases.attachments.access import (
 )
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import attachment_view, to_check_view
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.joint_parts import store as joint_store
+from services.cases.joint_parts.domain import progress
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.workflow.states import COUNTER
@@ -220,6 +222,7 @@ def require_documents(
     number: str,
     is_whole: bool,
     fetched: Collection[str] = (),
+    joint: str | None = None,
 ) -> None:
     """Raise `InvalidInput` for every missing document that the applicant has to hand in now.
 
@@ -232,8 +235,9 @@ def require_documents(
         return
     missing = domain.missing(item, {*filing.declarations, *fetched})
     required = missing.now if is_whole else missing.at_filing
-    existing = store.list_handed_in(session, number) if required else set()
-    _require_none_missing([code for code in required if code not in existing])
+    if required:
+        existing = store.list_handed_in_joint(session, joint) if joint else store.list_handed_in(session, number)
+        _require_none_missing([code for code in required if code not in existing])
 
 
 def _require_none_missing(lacking: Sequence[str]) -> None:
@@ -309,14 +313,13 @@ def require_document(tx: Transaction, upload_target: UploadTarget, code: object)
         return domain.rules_of_step(upload_target.step_document)
     item = tx.item(upload_target.item, upload_target.item_version)
     description = joint_documents.described(tx.catalogue, item)
-    if upload_target.number is not None and upload_target.answers is None:
+    if upload_target.number is not None and upload_target.answers is None and not item.is_joint:
         # no correction is awaited, so the case has all its rows
         resolved = case_store.load_resolved(tx.session, upload_target.number, description)
         description = description | {"documents": situations.all_documents(resolved)}
     documents = domain.uploadable(description, code)
     if upload_target.joint is not None:
-        shared = _of_joint(tx, upload_target.joint, is_open=True)
-        documents = {each: document for each, document in shared.items() if upload_target.is_whole or each in documents}
+        documents = _shared(tx, upload_target.joint, upload_target, documents, code)
     if upload_target.system is not None:
         documents = {each: document for each, document in documents.items() if document.source == domain.DEPARTMENT}
     if not isinstance(code, str) or code not in documents:
@@ -324,9 +327,16 @@ def require_document(tx: Transaction, upload_target: UploadTarget, code: object)
     return documents[code]
 
 
-def _of_joint(tx: Transaction, number: str, *, is_open: bool = False) -> dict[str, Document]:
-    parts = joint_store.load_parts(tx.session, number)
-    return domain.documents_of(joint_documents.of_case(tx, parts, is_open=is_open))
+def _shared(
+    tx: Transaction, joint: str, target: UploadTarget, own: Collection[str], code: object
+) -> dict[str, Document]:
+    """Return the rules that suit all open parts, by the target's codes. `Document.code` is that of the joint case."""
+    parts = [each.part for each in progress(joint_store.load_parts(tx.session, joint)) if each.is_open]
+    if target.is_whole:
+        return domain.documents_of({"documents": joint_documents.merged_of(tx, joint, parts, [str(code)])})
+    codes = next((part.documents for part in parts if part.item == target.item), {})
+    shared = joint_documents.uploadable(tx, parts, joint_code(codes, str(code)))
+    return {each: shared[joint_code(codes, each)] for each in own if joint_code(codes, each) in shared}
 
 
 def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, Document]:
@@ -348,7 +358,7 @@ def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]
     if attachment.is_of_step:
         return {attachment.document: domain.rules_of_step(attachment.document)}
     if attachment.joint is not None:
-        return _of_joint(tx, attachment.joint)
+        return joint_documents.uploadable(tx, joint_store.load_parts(tx.session, attachment.joint), attachment.document)
     return domain.uploadable(joint_documents.described(tx.catalogue, tx.item(*item)), attachment.document)
 
 

@@ -8,7 +8,7 @@ from contracts import access as access_terms
 from contracts.errors import ActionNotAllowed, NotFound
 from services.cases import access_log
 from services.cases import store as case_store
-from services.cases.attachments import access, domain, result_file, step_files, store
+from services.cases.attachments import access, domain, joint_documents, result_file, step_files, store
 from services.cases.attachments.domain import Attachment
 from services.cases.attachments.views import to_check_view
 from services.cases.joint_parts import store as joint_store
@@ -66,7 +66,7 @@ def _part_for(tx: Transaction, attachment: Attachment) -> Case:
     An actor who may see such a part may also read the file. Raise `NotFound` if there is none.
     """
     for part in joint_store.load_parts(tx.session, attachment.joint or ""):
-        item = tx.item(part.item, part.item_version).description
-        if part.case and attachment.document in domain.documents_of(item) and roles.roles_of(tx.actor, part.case):
+        documents = joint_documents.uploadable(tx, [part], attachment.document)
+        if part.case and attachment.document in documents and roles.roles_of(tx.actor, part.case):
             return part.case
     raise NotFound("attachment", attachment.id)

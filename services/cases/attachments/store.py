@@ -37,6 +37,16 @@ def is_unsent(file: str) -> str:
     )
 
 
+def document_in(file: str, number: str) -> str:
+    """Return in SQL the code under which the case `number` knows a file's document. A joint case has its own codes."""
+    return f"CASE WHEN {file}.joint IS NULL THEN {file}.document ELSE code_in_part({number}, {file}.document) END"
+
+
+def _columns_in(number: str) -> str:
+    read = _READ | {"document": f"{document_in('attachments', number)} AS document"}
+    return ", ".join(read.get(name, name) for name in _NAMES)
+
+
 _READ = {
     "id": "CAST(id AS text) AS id",
     "draft": "CAST(draft AS text) AS draft",
@@ -59,7 +69,8 @@ _LIST_OF_DRAFT = text(
 _OF_CASE = "(number = :number OR joint = (SELECT joint FROM cases WHERE number = :number))"
 _LIST_OF_CASE = Prepared(
     "attachments_of_case",
-    f"SELECT {_COLUMNS} FROM attachments WHERE {_OF_CASE} AND status <> 'abandoned' ORDER BY created_at, id",  # noqa: S608
+    f"SELECT {_columns_in(':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
+    " AND status <> 'abandoned' ORDER BY created_at, id",
 )
 _LIST_OF_JOINT = text(
     f"SELECT {_COLUMNS} FROM attachments"  # noqa: S608
@@ -74,16 +85,16 @@ _FILED = text(
         SELECT number AS filed, item, item_version FROM cases
         WHERE applicant = :applicant AND status <> 'withdrawn' ORDER BY number DESC LIMIT :most
     )
-    SELECT item, item_version, {_COLUMNS} FROM filed JOIN attachments ON number = filed
+    SELECT item, item_version, {_columns_in("filed")} FROM filed JOIN attachments ON number = filed
     WHERE applicant = :applicant AND status = 'clean' AND created_at >= :since
     ORDER BY filed DESC, created_at, attachments.id
     """  # noqa: S608
 )
-_DOCUMENTS_WITH_STATUS = text(f"SELECT DISTINCT document FROM attachments WHERE {_OF_CASE} AND status = ANY(:statuses)")  # noqa: S608
+_DOCUMENTS = f"SELECT DISTINCT {document_in('attachments', ':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
+_DOCUMENTS_WITH_STATUS = text(f"{_DOCUMENTS} AND status = ANY(:statuses)")
 # once a file is clean, `expires_at` is the time of its check; nobody could read the file before that time
 _RECEIVED_SINCE = text(
-    f"SELECT DISTINCT document FROM attachments WHERE {_OF_CASE}"  # noqa: S608
-    " AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))"
+    f"{_DOCUMENTS} AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))"
     f" AND (:with_unsent OR NOT {is_unsent('attachments')})"
 )
 _HAS_UNSENT = text(

@@ -20,6 +20,7 @@ _RELEASE: Final = "0.5"
 _FIELD_KEYS: Final = frozenset({"items", "x-kind", "x-list", "x-until", "x-required", "x-show-within"})
 _LIST_KEYS: Final = {
     "documents": frozenset({"for_each", "only_within"}),
+    "parts": frozenset({"documents"}),
     "steps": frozenset({"form", "files", "min_days", "another_officer"}),
 }
 

@@ -463,6 +463,8 @@ properties:
         fields: {type: object, minProperties: 1, additionalProperties: {type: string}}
         # field of the part's form: what it always is here
         fixed: {type: object, additionalProperties: {type: [string, integer, boolean]}}
+        # the code of a part's document in the joint item, where it differs
+        documents: {type: object, maxProperties: 50, additionalProperties: {$ref: "#/$defs/code", maxLength: 50, not: {pattern: "--"}}}
 allOf:
   # what can be filed here says everything; the rest is a signpost
   - if: {properties: {online: {const: true}}, not: {required: [parts]}}

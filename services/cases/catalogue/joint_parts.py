@@ -8,15 +8,14 @@ from typing import Any
 
 from contracts.questions import Condition, Form
 
-MAX_PARTS = 10
-
 
 @dataclass(frozen=True, slots=True)
 class Part:
     """One item of a joint item. `needs` are parts that must be approved before this one begins.
 
     `fields` maps each field of the part's form to the field of the joint form that answers it. `fixed` are answers that
-    are always the same in this joint item.
+    are always the same in this joint item. `documents` has the codes that the part's documents have in the joint item,
+    where they differ.
     """
 
     item: str
@@ -24,6 +23,7 @@ class Part:
     only_if: Mapping[str, list[Any]]
     fields: Mapping[str, str]
     fixed: Mapping[str, Any]
+    documents: Mapping[str, str]
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> Part:
@@ -33,7 +33,11 @@ class Part:
             only_if=described.get("only_if", {}),
             fields=described["fields"],
             fixed=described.get("fixed", {}),
+            documents=described.get("documents", {}),
         )
+
+    def joint_name(self, name: str) -> str:
+        return self.fields.get(name, name)
 
     def is_asked(self, form: Mapping[str, Any]) -> bool:
         """Return whether the part is filed with these answers of the joint form."""
@@ -43,6 +47,13 @@ class Part:
         """Return the part's form, made from the joint form. Answers are left out if `schema` does not ask for them."""
         answers = {name: form[joint] for name, joint in self.fields.items() if joint in form} | dict(self.fixed)
         return Form.of({"form": schema}).asked(answers)
+
+
+def joint_code(documents: Mapping[str, str], code: str) -> str:
+    """Return the code of a part's document in the joint case, also that of a row's. `code_in_part` of the database is
+    the inverse."""
+    stem, dashes, row = code.partition("--")
+    return documents.get(stem, stem) + dashes + row
 
 
 def parts_of(description: Mapping[str, Any]) -> list[Part]:

@@ -7,18 +7,23 @@ case when it begins.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from contracts.actors import Actor
 from contracts.events import CaseDeclared
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import store as attachments
+from services.cases.attachments.joint_documents import resolved_items
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.declarations import domain as rules
 from services.cases.declarations import store
 from services.cases.declarations.commands import require_may_declare
 from services.cases.declarations.domain import Declaration
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.locking_and_history import add_history_entry
+from services.cases.store import load_resolved
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
@@ -38,7 +43,7 @@ def copy_to_part(tx: Transaction, case: Case, actor: Actor) -> None:
 
     If there is a clean file for a document by then, its declaration is not needed and not copied.
     """
-    codes = _declarable(tx.item(case.item, case.item_version).description)
+    codes = _declarable(load_resolved(tx.session, case.number, tx.item(case.item, case.item_version).description))
     if not codes:
         return
     for document in store.copy_to_part(tx.session, case, codes - attachments.list_checked(tx.session, case.number)):
@@ -50,11 +55,11 @@ def _declarable(item: Mapping[str, Any]) -> set[str]:
 
     A declaration for an optional document would only cause a needless check.
     """
-    return set(attachment_rules.declarable(item)) & _needed(item, ())
+    return set(attachment_rules.declarable(item)) & _needed(item)
 
 
-def _needed(item: Mapping[str, Any], present: Collection[str]) -> set[str]:
-    missing = attachment_rules.missing(item, present)
+def _needed(item: Mapping[str, Any]) -> set[str]:
+    missing = attachment_rules.missing(item, ())
     return {*missing.now, *missing.later}
 
 
@@ -65,13 +70,16 @@ def list_active(tx: Transaction, joint: str, parts: Sequence[Part]) -> list[Decl
     if not declared:
         return []
     found: dict[str, Declaration] = {}
-    lacking = store.list_demanded(tx.session, *(part.case.number for part in parts if part.case))
+    items, begun = resolved_items(tx, joint, parts), {part.case.number: part for part in parts if part.case}
+    lacking = {
+        joint_code(begun[number].documents, code) for number, code in store.list_demands(tx.session, list(begun))
+    }
     for part in parts:
-        item = tx.item(part.item, part.item_version).description
+        item, shared = items[part.item], partial(joint_code, part.documents)
         if part.case:
-            own = {each.document: each for each in declared.get(part.case.number, ())}
+            own = [replace(each, document=shared(each.document)) for each in declared.get(part.case.number, ())]
         else:
-            own = {each.document: each for each in declared.get(None, ()) if each.document in _declarable(item)}
-        found |= own
-        lacking |= _needed(item, own)
+            own = [each for each in declared.get(None, ()) if each.document in map(shared, _declarable(item))]
+        found |= {each.document: each for each in own}
+        lacking |= set(map(shared, _needed(item))) - {each.document for each in own}
     return [each for document, each in found.items() if document not in lacking]

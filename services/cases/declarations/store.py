@@ -33,8 +33,9 @@ FROM joint_declarations WHERE joint = :joint AND NOT EXISTS (
 )
 """
 _COPY_TO_PART = text(
-    f"INSERT INTO declarations (number, {_COLUMNS}) SELECT :number, {_COLUMNS} {_OF_WHOLE}"
-    " AND document = ANY(:documents) ORDER BY document RETURNING document"
+    f"INSERT INTO declarations (number, {_COLUMNS})"
+    f" SELECT :number, code_in_part(:number, document), {_COLUMNS.removeprefix('document, ')} {_OF_WHOLE}"
+    " AND code_in_part(:number, document) = ANY(:documents) ORDER BY document RETURNING document"
 )
 _OF_JOINT = text(
     f"""
@@ -50,7 +51,8 @@ _DEMAND = text(
     " AND demanded_at IS NULL"
 )
 _DEMANDED = text(
-    "SELECT DISTINCT each ->> 'document' FROM case_history AS h, jsonb_array_elements(h.details -> 'missing') AS each"
+    "SELECT DISTINCT h.number, each ->> 'document'"
+    " FROM case_history AS h, jsonb_array_elements(h.details -> 'missing') AS each"
     " WHERE h.number = ANY(:numbers) AND each ->> 'document' IS NOT NULL"
 )
 _IS_BARRED = text(
@@ -119,9 +121,13 @@ def demand(session: Session, number: str, documents: Collection[str], now: datet
     session.execute(_DEMAND, {"number": number, "documents": list(documents), "now": now})
 
 
-def list_demanded(session: Session, *numbers: str) -> set[str]:
-    """Return the documents that staff have asked for by name in these cases, whether declared or not."""
-    return set(session.execute(_DEMANDED, {"numbers": list(numbers)}).scalars())
+def list_demanded(session: Session, number: str) -> set[str]:
+    """Return the documents that staff have asked for by name in this case, whether declared or not."""
+    return {document for _, document in list_demands(session, [number])}
+
+
+def list_demands(session: Session, numbers: list[str]) -> list[tuple[str, str]]:
+    return [(number, document) for number, document in session.execute(_DEMANDED, {"numbers": numbers})]
 
 
 def is_barred(session: Session, applicant: str, since: datetime) -> bool:

@@ -34,27 +34,27 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     `asked_documents`.
     """
     files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
-    item = _for_reader(tx, parts, {file.document for file in files})
+    item = _for_reader(tx, joint, parts, {file.document for file in files})
     open_parts = [each.part for each in domain.progress(parts) if each.is_open]
     declared = joint_declarations.list_active(tx, joint, open_parts)
     seen = store.list_seen(tx.session, joint)
-    fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, parts))
+    fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, joint, parts))
     return {
         "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes),
         "asked_documents": item["documents"],
     }
 
 
-def _for_reader(tx: Transaction, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:
+def _for_reader(tx: Transaction, joint: str, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:
     """Return the descriptions of the documents that open parts of the joint case still ask for.
 
     They are followed by documents that were handed in (`handed_in`) for parts that have ended.
     """
-    description = of_case(tx, parts, is_open=True)
+    description = of_case(tx, joint, parts, handed_in)
     known = {each["code"] for each in description["documents"]}
     past = [
         each | {"required": False, "is_past": True}
-        for each in merged_of(tx, parts)
+        for each in merged_of(tx, joint, parts, handed_in)
         if each["code"] in set(handed_in) - known
     ]
     return description | {"documents": description["documents"] + past}

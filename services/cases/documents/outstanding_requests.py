@@ -108,8 +108,10 @@ PROVIDED_DOCUMENTS: Final = Prepared(
     f"""
     WITH asked AS (SELECT number, joint FROM cases WHERE number = ANY (CAST(:numbers AS text[])))
     SELECT asked.number, file.document, false AS is_seen FROM asked JOIN attachments AS file USING (number)
-    WHERE file.status = ANY (CAST(:handed_in AS text[])) AND NOT {attachments.is_unsent("file")}
-    UNION SELECT asked.number, file.document, false FROM asked JOIN attachments AS file ON file.joint = asked.joint
+    WHERE file.joint IS NULL AND file.status = ANY (CAST(:handed_in AS text[]))
+        AND NOT {attachments.is_unsent("file")}
+    UNION SELECT asked.number, code_in_part(asked.number, file.document), false
+    FROM asked JOIN attachments AS file ON file.joint = asked.joint
     WHERE file.status = ANY (CAST(:handed_in AS text[])) AND NOT {attachments.is_unsent("file")}
     UNION SELECT number, document, false FROM asked JOIN declarations USING (number) WHERE demanded_at IS NULL
     UNION SELECT number, document, false FROM asked JOIN evidence USING (number) WHERE status = :used

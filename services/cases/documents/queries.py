@@ -61,7 +61,9 @@ def list_documents(
     described = tx.item(upload_target.item, upload_target.item_version)
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
     item = joint_documents.described(tx.catalogue, described)
-    if situations.has_conditions(item):
+    if described.is_joint and joint_documents.has_conditions(tx.catalogue, described):
+        item = joint_documents.described(tx.catalogue, described, answers_of(upload_target.draft or ""))
+    elif situations.has_conditions(item):
         item = situations.resolve(item, answers_of(upload_target.draft or ""))
     return documents_view(item, files)
 

@@ -63,7 +63,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     answers = validation.only_asked(draft.form, item.validator)
     description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
     description = situations.resolve(description, answers)
-    offered = fetchable_documents.described(tx, description)
+    offered = fetchable_documents.described(tx, description, answers)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]

@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from contracts.questions import situations
 from services.cases import validation
 from services.cases.catalogue.joint_parts import parts_of
 from services.cases.catalogue.model import Catalogue
@@ -32,14 +33,16 @@ def askable(tx: Transaction, sources: Iterable[Source], item: str) -> list[Sourc
     ]
 
 
-def described(tx: Transaction, description: Mapping[str, Any]) -> list[dict[str, Any]]:
+def described(
+    tx: Transaction, description: Mapping[str, Any], answers: Mapping[str, Any] | None = None
+) -> list[dict[str, Any]]:
     """Describe the documents of an item that can be fetched. The form and API clients use these descriptions.
 
     For a joint item these are the documents of parts that begin with the filing. Each entry lists the `items` that it
     serves, including parts that begin later and need the same document.
     """
     offered: list[dict[str, Any]] = []
-    for item, fields, is_later in items_of_form(tx.catalogue, description):
+    for item, fields, is_later in items_of_form(tx.catalogue, description, answers):
         for view in _views(tx, item, fields):
             known = next((each for each in offered if _is_one(each, view, is_later=is_later)), None)
             if known:
@@ -98,7 +101,7 @@ def with_fetched(transaction: TransactionFactory, catalogue: Catalogue, descript
 
 
 def items_of_form(
-    catalogue: Catalogue, description: Mapping[str, Any]
+    catalogue: Catalogue, description: Mapping[str, Any], answers: Mapping[str, Any] | None = None
 ) -> Iterator[tuple[Mapping[str, Any], Mapping[str, str], bool]]:
     """Yield the items whose documents can be fetched with one form: the item itself, or each part of a joint item.
 
@@ -110,4 +113,7 @@ def items_of_form(
         yield description, {}, False
     for part in sorted(parts_of(description), key=lambda part: bool(part.needs)):
         if part.item in catalogue:
-            yield catalogue.get(part.item).description, part.fields, bool(part.needs)
+            item = catalogue.get(part.item).description
+            if answers is not None and situations.has_conditions(item):
+                item = situations.resolve(item, part.form_of(answers, item["form"]))
+            yield item, part.fields, bool(part.needs)

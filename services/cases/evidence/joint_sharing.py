@@ -16,8 +16,10 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from contracts.actors import SYSTEM, Actor
+from contracts.questions import situations
 from services.cases import store as cases
 from services.cases.attachments.access import acts_for_whole
+from services.cases.attachments.joint_documents import resolved_items
 from services.cases.evidence import domain, fetchable_documents, source_answers, store, views
 from services.cases.evidence.domain import Content, Evidence, Source
 from services.cases.evidence.form_comparison import save_check
@@ -67,7 +69,7 @@ def needs_of(tx: Transaction, joint: str) -> list[Need]:
     return [
         Need(part, source, forms[part.item])
         for part in parts
-        for source in sources_of(items[part.item], tx.catalogue).values()
+        for source in sources_of(situations.resolve(items[part.item], forms[part.item]), tx.catalogue).values()
     ]
 
 
@@ -111,11 +113,11 @@ def list_unsettled(tx: Transaction, joint: str, parts: Sequence[Part], there: Co
     """
     statuses = store.list_statuses_of_joint(tx.session, joint)
     found: dict[str, dict[str, Any]] = {}
+    items = resolved_items(tx, joint, parts)
     for each in joint_rules.progress(parts):
         if each.part.case is None or not each.is_open:
             continue
-        item = tx.item(each.part.item, each.part.item_version)
-        for document in item.description["documents"]:
+        for document in items[each.part.item]["documents"]:
             code, number = document["code"], each.part.case.number
             is_fetchable = document["source"] == "department" and document["required"] and document.get("keys")
             if is_fetchable and code not in there and statuses.get((number, code)) not in domain.FETCHED:

@@ -9,6 +9,7 @@ from contracts.errors import TextChanged
 from contracts.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing import access, limits, queries, store
+from services.cases.item_editing.bundles.proposals import with_proposal
 from services.cases.item_editing.store import Draft, as_json
 from services.cases.transaction import Transaction
 from services.cases.validation import require_text
@@ -34,7 +35,7 @@ def write(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Dra
     _require_not_submitted(draft)
     limits.require_savable(source, draft.source)
     _require_free_codes(tx, draft, source)
-    saved = store_revision(tx, draft, source, field)
+    saved = store_revision(tx, draft, with_proposal(tx, source), field)
     if not field or (draft.field, draft.saved_by) != (field, tx.actor.subject):
         store.push_history(tx.session, draft)
     return saved

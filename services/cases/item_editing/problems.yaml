@@ -7,6 +7,10 @@ too-few.choices: *choices
 only-with.several: *choices
 only-with.other: *choices
 too-few: ["至少要有 {limit} 项，请添加", "Add entries: it needs at least {limit}"]
+too-few.parts: [一件事至少包含两个事项，请添加, A bundle has at least two parts. Add another]
+part-unknown: [有一个事项不能网上办理。请删除它，或者请该部门开通网办, "A part is not open. Remove it, or ask its department to open it"]
+part-circle: ["这些事项互相等待：{path}。请让其中一个先开始", "These parts wait for each other: {path}. Let one of them begin first"]
+part-field-unused: ["没有事项用到{field}，请在“一件事”里删除这个问题", "No part uses {field}. Remove this question from the bundle"]
 missing-limit: [请填写天数，有了时限才能网上办理, Enter the number of days. Nobody can apply online without a time limit]
 over-promised: [承诺时限超过了法定时限，请缩短承诺时限, The promised time limit is longer than the statutory one. Shorten it]
 always-late:

@@ -10,6 +10,7 @@ from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.lifting import lift
 from services.cases.catalogue.source.texts import in_all_languages
 from services.cases.item_editing import access, store
+from services.cases.item_editing.bundles.views import bundle_view
 from services.cases.item_editing.problems import problems_of
 from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
@@ -71,7 +72,7 @@ def published(tx: Transaction, code: str) -> Draft | None:
 
 def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
     own = access.own_regions(tx.actor, draft.source)
-    return {
+    shown: ItemDraft = {
         "code": draft.code,
         "source": draft.source,
         "revision": draft.revision,
@@ -85,6 +86,9 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "own_regions": None if own == draft.regions else own,
         "problems": problems_of(draft.source) if check else [],
     }
+    if "parts" in draft.source:
+        shown["bundle"] = bundle_view(tx, draft.source)
+    return shown
 
 
 def name_of(name: object) -> dict[str, str]:

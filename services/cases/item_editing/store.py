@@ -57,6 +57,9 @@ _LIST = text(
     "SELECT code, source -> 'name' AS name, regions, status, base_versions FROM item_drafts"
     " WHERE department = :department AND status <> 'unchanged'"
 )
+_IN_REVIEW = f"SELECT {', '.join(_READ)} FROM item_drafts WHERE status IN {IN_REVIEW}"  # noqa: S608
+_OF_ITEMS = text(f"{_IN_REVIEW} AND CAST(base_versions AS jsonb) ?| :codes ORDER BY code")
+_OF_BUNDLES = text(f"{_IN_REVIEW} AND review ->> 'awaited' <> '[]' ORDER BY code")
 _REVISION = text("SELECT revision FROM item_drafts WHERE code = :code")
 _SET_STATUS = text("UPDATE item_drafts SET status = :status, review = :review WHERE code = :code")
 _CLOSE = text(
@@ -96,6 +99,14 @@ def load(session: Session, code: str) -> Draft | None:
 
 def list_drafts(session: Session, department: str | None) -> Sequence[Any]:
     return session.execute(_LIST, {"department": department}).all()
+
+
+def list_in_review(session: Session, item_codes: list[str]) -> list[Draft]:
+    return [Draft(*row) for row in session.execute(_OF_ITEMS, {"codes": item_codes})]
+
+
+def list_awaiting_agreement(session: Session) -> list[Draft]:
+    return [Draft(*row) for row in session.execute(_OF_BUNDLES)]
 
 
 def get_revision(session: Session, code: str) -> int:

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
+from contracts.questions import situations
 from services.cases import validation
 from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import joint_documents
 from services.cases.attachments.domain import declarable
 from services.cases.catalogue.joint_parts import Part as Described
-from services.cases.catalogue.joint_parts import asked_of
+from services.cases.catalogue.joint_parts import asked_of, joint_code
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.commands.application_checks import require_offered, require_originals
 from services.cases.cross_region.counter_filing_check import is_foreign
@@ -62,7 +64,7 @@ def prepare(
     selected_parts = asked_of(offered.parts, form)
     items = [_require_open(catalogue, actor, part.item) for part in selected_parts]
     named = attachment_rules.require_named(application.documents)
-    description = {"code": offered.code} | joint_documents.for_filing(items)
+    description = joint_documents.described(catalogue, offered, form)
     declared = _require_declarable(catalogue, offered, description, application.declarations)
     foreign = frozenset(each.code for each in items if is_foreign(each, applicant.counter, places))
     held = _held(selected_parts, items, form)
@@ -73,7 +75,7 @@ def prepare(
         by=applicant,
         form=canonical,
         answers=form,
-        parts=_with_originals(held, description, seen),
+        parts=tuple(_with_originals(part, item, seen) for part, item in zip(held, items, strict=True)),
         idempotency_key=require_key(application.idempotency_key),
         request_digest=digest_of(
             offered.code, canonical, named, application.consents, require_codes(application.declarations)
@@ -87,12 +89,10 @@ def prepare(
     )
 
 
-def _with_originals(
-    parts: list[PendingPart], description: dict[str, Any], seen: Sequence[str]
-) -> tuple[PendingPart, ...]:
-    """Add to each part the documents that it asks for and whose originals the clerk has at the counter."""
-    items_by_document = {each["code"]: {part["item"] for part in each["items"]} for each in description["documents"]}
-    return tuple(part._replace(seen=[code for code in seen if part.item in items_by_document[code]]) for part in parts)
+def _with_originals(part: PendingPart, item: ServiceItem, seen: Sequence[str]) -> PendingPart:
+    """Add to a part the documents that it asks for and whose originals the clerk has at the counter."""
+    documents = situations.resolve(item.description, json.loads(part.form))["documents"] if seen else ()
+    return part._replace(seen=[each["code"] for each in documents if joint_code(part.documents, each["code"]) in seen])
 
 
 def _require_declarable(
@@ -122,16 +122,17 @@ def _held(parts: list[Described], items: list[ServiceItem], form: dict[str, Any]
         except InvalidInput as error:
             errors += [_map_to_joint_field(part, each_error) for each_error in error.faults]
         else:
-            held.append(PendingPart(item.code, item.version, [need for need in part.needs if need in codes], canonical))
+            needs = [need for need in part.needs if need in codes]
+            held.append(PendingPart(item.code, item.version, needs, canonical, part.documents))
     if errors:
         raise InvalidInput(list(_deduplicate(errors))[: validation.MAX_ERRORS])
     return held
 
 
 def _map_to_joint_field(part: Described, error: Fault) -> Fault:
-    field = error["pointer"].removeprefix("/form/")
+    field, slash, cell = error["pointer"].removeprefix("/form/").partition("/")
     source = part.fields.get(field)
-    pointer = f"/form/{source}" if source else f"/parts/{part.item}{error['pointer']}"
+    pointer = f"/form/{source}{slash}{cell}" if source else f"/parts/{part.item}{error['pointer']}"
     return Fault(pointer=pointer, rule=error["rule"], value=error["value"])
 
 

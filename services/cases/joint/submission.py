@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
+from contracts.questions import situations
 from services.cases.attachments import commands as attachments
 from services.cases.case_number import filing_day
 from services.cases.commands import dependent_parts
@@ -22,6 +23,7 @@ from services.cases.joint.application_checks import JointFiling
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.prefilling import commands as prefilling
+from services.cases.store import load_resolved
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
@@ -62,7 +64,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])
     fetched_codes |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
     attachments.require_documents(
-        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes
+        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes, joint=number
     )
     if filing.consents:
         _consent(tx, filing, begun.values(), unused)
@@ -78,8 +80,8 @@ def _unusable_consents(
     """
     requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, filing.item)
     items = [tx.item(part.item, part.item_version) for part in ready]
-    needed = [sources_of(item.description, tx.catalogue) for item in items]
     forms = {held.item: json.loads(held.form) for held in filing.parts}
+    needed = [sources_of(situations.resolve(item.description, forms[item.code]), tx.catalogue) for item in items]
     unneeded = [document for document in filing.consents if not any(document in sources for sources in needed)]
     found: dict[str, dict[str, str]] = {}
     for item, sources in zip(items, needed, strict=True):
@@ -127,6 +129,7 @@ def _consent(
     # the mandate was checked for the whole joint case, so it covers each part
     applicant = replace(filing.by, mandate=None)
     for case in begun:
-        sources = sources_of(tx.item(case.item, case.item_version).description, tx.catalogue)
+        item = load_resolved(tx.session, case.number, tx.item(case.item, case.item_version).description)
+        sources = sources_of(item, tx.catalogue)
         if own := [code for code in filing.consents if code in sources and code not in unused[case.item]]:
             consent.consent_with_filing(tx.acting_as(applicant), case.number, own)

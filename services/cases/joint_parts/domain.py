@@ -8,8 +8,8 @@ again. This module uses no clock and no database.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Final
 
@@ -53,6 +53,8 @@ class Part:
     withdrawn_at: datetime | None
     case: Case | None
     is_revoked: bool = False
+    documents: Mapping[str, str] = field(default_factory=dict, compare=False)
+    """The codes of its documents in the joint case, where they differ."""
 
     @property
     def is_approved(self) -> bool:

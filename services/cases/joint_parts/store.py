@@ -4,7 +4,7 @@ case."""
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, fields
 from datetime import date, datetime
 from typing import Any, NamedTuple
@@ -13,6 +13,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from contracts.actors import Actor
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.workflow.case import Case
 
@@ -24,6 +25,7 @@ class PendingPart(NamedTuple):
     item_version: int
     needs: Sequence[str]
     form: str
+    documents: Mapping[str, str] = {}
     seen: Sequence[str] = ()
     """Documents whose originals the clerk at the counter has seen."""
 
@@ -46,8 +48,8 @@ _INSERT = text(
 )
 _INSERT_PARTS = text(
     """
-    INSERT INTO joint_parts (joint, position, item, item_version, needs, form, seen)
-    VALUES (:joint, :position, :item, :item_version, :needs, CAST(:form AS jsonb), :seen)
+    INSERT INTO joint_parts (joint, position, item, item_version, needs, form, seen, documents)
+    VALUES (:joint, :position, :item, :item_version, :needs, CAST(:form AS jsonb), :seen, CAST(:documents AS jsonb))
     """
 )
 _LOAD = text(f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE number = :number")  # noqa: S608
@@ -67,7 +69,7 @@ _LIST = text(
 )
 _PARTS = text(
     f"""
-    SELECT p.joint, p.item, p.item_version, p.needs, p.withdrawn_at, {_CASE_COLUMNS},
+    SELECT p.joint, p.item, p.item_version, p.needs, p.withdrawn_at, p.documents, {_CASE_COLUMNS},
         coalesce((
             SELECT status = 'revoked' FROM results WHERE number = c.number ORDER BY serial DESC LIMIT 1
         ), false) AS is_revoked
@@ -76,7 +78,7 @@ _PARTS = text(
     """  # noqa: S608
 )
 _LOAD_HELD = text("SELECT form, seen FROM joint_parts WHERE joint = :joint AND item = :item")
-_SEEN = text("SELECT DISTINCT unnest(seen) FROM joint_parts WHERE joint = :joint")
+_SEEN = text("SELECT documents, unnest(seen) FROM joint_parts WHERE joint = :joint")
 _FORMS = text(
     "SELECT p.item, coalesce(p.form, c.form) AS form FROM joint_parts p LEFT JOIN cases c ON c.number = p.number"
     " WHERE p.joint = :joint AND p.withdrawn_at IS NULL"
@@ -125,7 +127,9 @@ def insert(
     number: str | None = session.execute(_INSERT, values).scalar_one_or_none()
     if number is not None:
         rows = [
-            part._asdict() | {"joint": number, "position": position, "needs": list(part.needs), "seen": list(part.seen)}
+            part._asdict()
+            | {"joint": number, "position": position, "needs": list(part.needs), "seen": list(part.seen)}
+            | {"documents": json.dumps(part.documents)}
             for position, part in enumerate(parts)
         ]
         session.execute(_INSERT_PARTS, rows)
@@ -175,7 +179,7 @@ def parts_of(session: Session, numbers: Sequence[str]) -> dict[str, list[Part]]:
     for row in session.execute(_PARTS, {"numbers": list(numbers)}):
         columns = row._mapping
         case = Case(*(columns[f"case_{name}"] for name in _CASE)) if row.case_number is not None else None
-        part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.is_revoked)
+        part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.is_revoked, row.documents)
         found.setdefault(row.joint, []).append(part)
     return found
 
@@ -197,7 +201,7 @@ def load_held(session: Session, joint: str, item: str) -> tuple[dict[str, Any], 
 
 def list_seen(session: Session, joint: str) -> set[str]:
     """Return the documents whose originals a clerk has seen at the filing, for all parts."""
-    return set(session.execute(_SEEN, {"joint": joint}).scalars())
+    return {joint_code(*row) for row in session.execute(_SEEN, {"joint": joint})}
 
 
 def load_forms(session: Session, joint: str) -> dict[str, dict[str, Any]]:

@@ -1,5 +1,21 @@
 SET LOCAL check_function_bodies = false;
 
+CREATE FUNCTION code_in_part(case_number text, code text) RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$
+        DECLARE
+            stem text := split_part(code, '--', 1);
+            codes jsonb := (
+                SELECT p.documents FROM cases c JOIN joint_parts p USING (joint, item) WHERE c.number = case_number
+            );
+        BEGIN
+            RETURN coalesce(
+                (SELECT min(key) FROM jsonb_each_text(codes) WHERE value = stem) || substr(code, length(stem) + 1),
+                CASE WHEN codes ? stem THEN '-' || code ELSE code END
+            );
+        END
+        $$;
+
 CREATE FUNCTION count_anew() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -734,6 +750,7 @@ CREATE TABLE joint_parts (
     number text,
     withdrawn_at timestamp with time zone,
     seen text[] DEFAULT '{}'::text[] NOT NULL,
+    documents jsonb DEFAULT '{}'::jsonb NOT NULL,
     CONSTRAINT joint_parts_check CHECK (((form IS NULL) <> ((number IS NULL) AND (withdrawn_at IS NULL)))),
     CONSTRAINT joint_parts_check1 CHECK (((number IS NULL) OR (withdrawn_at IS NULL)))
 );
@@ -1171,7 +1188,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0094');
+INSERT INTO alembic_version VALUES ('0095');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -22,6 +22,7 @@ from services.cases.catalogue.time_slices import sliced
 from services.cases.item_editing import access
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.queries import name_of
+from services.cases.item_editing.review import agreements
 from services.cases.transaction import Transaction
 from services.cases.workflow.states import OFFICER, SUPERVISOR
 
@@ -130,6 +131,7 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
         "counts": dict(Counter(each for row in rows for each in (row["state"], row.get("draft")) if each)),
         "page": page,
         "pages": pages,
+        "bundles": agreements.list_waiting(tx),
     }
 
 

@@ -25,7 +25,7 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.cases.attachments.store import is_unsent
+from services.cases.attachments.store import document_in, is_unsent
 from services.cases.casework.staff_names import DISAMBIGUATED_NAME
 from services.cases.progress.codes import Access
 from services.cases.store import case_history, cases, metadata
@@ -67,7 +67,8 @@ _HELPERS = Prepared(
 
 
 _UNSENT: ColumnElement[Any] = literal_column(
-    "ARRAY(SELECT document FROM attachments AS file WHERE file.number = case_history.number"  # noqa: S608
+    f"ARRAY(SELECT {document_in('file', 'file.number')} FROM attachments AS file"  # noqa: S608
+    " WHERE file.number = case_history.number"
     f" AND file.status IN ('received', 'clean') AND {is_unsent('file')} ORDER BY file.created_at, file.id)"
 ).label("unsent")
 

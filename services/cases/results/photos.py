@@ -34,7 +34,8 @@ _STATES: Final = text(
     f"""
     SELECT number, CASE WHEN EXISTS (
         SELECT FROM attachments AS file WHERE (file.number = cases.number OR file.joint = cases.joint)
-            AND file.document = printed.document AND file.status = '{files.CLEAN}' AND NOT {store.is_unsent("file")}
+            AND {store.document_in("file", "cases.number")} = printed.document
+            AND file.status = '{files.CLEAN}' AND NOT {store.is_unsent("file")}
     ) THEN '{ARRIVED}' WHEN EXISTS (
         SELECT FROM case_history WHERE case_history.number = cases.number AND event = '{CasePhotoRequested.type}'
     ) THEN '{REQUESTED}' ELSE '{MISSING}' END AS state

@@ -20,6 +20,7 @@ from typing import Any, Final
 from chassis.util import yaml_files
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.joint_form import proposal
 from services.cases.catalogue.model import WITHDRAWN
 from services.cases.catalogue.source import compiler, files
 from services.cases.catalogue.source.compiler import Description, Source
@@ -79,8 +80,28 @@ def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Repo
             report.files.append(files.read(path))
         except BrokenCatalogue as broken:
             report.errors += broken.errors
+    errors = list(_complete_joint_items(report.files, published))
     check_together(report, published)
+    report.errors += errors
     return report
+
+
+def _complete_joint_items(read: list[ItemFile], published: Sequence[Description]) -> Iterator[ItemError]:
+    joint = [file for file in read if file.is_source and "parts" in file.content and can_compile(file.content)]
+    if not joint:
+        return
+    others = Report([replace(file, items={}) for file in read if "parts" not in file.content])
+    check_each(others)
+    broken = {error.item for error in others.errors}
+    items = {each["code"]: each for each in (*published, *others.descriptions) if each["code"] not in broken}
+    for file in joint:
+        written, file.content = file.content, proposal.complete(file.content, items)
+        yield from proposal.errors_of_choices(written, file.content)
+
+
+def can_compile(source: Source) -> bool:
+    is_whole = isinstance(source.get("code"), str) and _validator()(_source_schema()["$defs"]["whole"]).is_valid(source)
+    return is_whole and all(map(is_well_formed, compiler.split_by_region(source).values()))
 
 
 def check_each(report: Report) -> bool:
@@ -148,6 +169,10 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     file.items[code] = source
     found = [*map(_with_document_advice, violations), *misplaced]
     report.errors += _as_errors(code, (_with_compiled_index(each, source) for each in found))
+    if unknown := [(index, each) for index, each in enumerate(source.get("parts", ())) if "fields" not in each]:
+        # the proposal has found no such item, or was not made because of the errors above
+        errors = [item_error(code, f"$.parts[{at}].item", "part-unknown", part=each["item"]) for at, each in unknown]
+        raise BrokenCatalogue([] if found else errors)
     report.warnings += _as_errors(code, [*_unsplit_lists(source), *_too_slow_steps(source)])
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
@@ -190,7 +215,7 @@ def _unsplit_lists(part: dict[str, Any], keys: Keys = ()) -> Iterator[Violation]
     """Find lists such as [甲，乙]. A Chinese keyboard types a comma at which YAML does not split."""
     for key, value in part.items():
         match value:
-            case dict() if key != "lifted":
+            case dict() if key not in ("lifted", "proposed"):
                 yield from _unsplit_lists(value, (*keys, key))
             case [str(text)] if re.search("[，、]", text):
                 yield Violation((*keys, key), localize("wide-comma", text=text))
@@ -349,7 +374,7 @@ def _source_schema() -> dict[str, Any]:
             "usual_steps": {"additionalProperties": item["properties"]["steps"]["items"]},
             "documents": {"additionalProperties": item["properties"]["documents"]["items"]},
         },
-        "$defs": {"question": {"properties": question}},
+        "$defs": {"question": {"properties": question}, "keywords": {"type": "object", "properties": keywords}},
     }
     return merge_patch(
         merge_patch(item, derived), yaml_files.read_shipped(Path(__file__).with_name("source-schema.yaml"))

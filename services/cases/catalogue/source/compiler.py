@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from chassis.domain import department_codes, material_names
 from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.source.joint import with_proposal
 from services.cases.catalogue.source.patches import merge_patch, restore_spelling
 from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults
 from services.cases.catalogue.source.steps import compile_steps, is_plain
@@ -22,7 +23,7 @@ from services.cases.catalogue.validation.item_rules import item_schema
 Source = dict[str, Any]
 Description = dict[str, Any]
 
-ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions", "translations", "usual_steps", "lifted")
+ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions", "translations", "usual_steps", "lifted", "proposed")
 _ONLY_ONLINE: Final = ("form", "layout", "example", "parts")
 _LEVELS: Final = ((10, "provincial"), (8, "municipal"), (6, "county"), (3, "township"))
 """The number of zeros at the end of a region's twelve digits, and its level."""
@@ -81,6 +82,7 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
         _expand_documents(item)
     if online:
         item = {"channels": defaults()["item"]["channels"]} | item | ({} if "form" in own else compile_form(own))
+        item = with_proposal(item, own) if "parts" in own else item
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
     )

@@ -48,6 +48,20 @@ properties:
     # whose item it is and who may apply is never a matter of spelling
     propertyNames: {not: {enum: [code, version, online, service, department, authority, region, audience, assurance, parts]}}
     additionalProperties: {type: object, required: [digest, patch]}
+  parts: {minItems: null, items: {required: [item], properties: {optional: {type: boolean}, fields: {minProperties: null}}}}
+  # by region; `joint_form` writes it
+  proposed:
+    type: object
+    additionalProperties:
+      type: object
+      properties:
+        properties: {type: object, additionalProperties: {$ref: "#/$defs/keywords"}}
+        required: {$ref: "#/$defs/names"}
+        allOf: {type: array, items: {type: object}}
+        layout: {$ref: "#/properties/layout"}
+        example: {type: object}
+        persons: {$ref: "#/properties/persons"}
+        documents: {type: object}
   rules: {type: array, maxItems: 50, items: {type: object}}
   asks:
     type: object

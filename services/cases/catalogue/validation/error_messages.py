@@ -252,11 +252,6 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "每行一份的材料，代碼最多 {most} 個字元，並且所有材料的代碼都不能含有 --",
         "the code of a document for each row has at most {most} characters, and no document's code may contain --",
     ),
-    "part-situations": (
-        "{part} 的材料取决于答案，不能加入一件事",
-        "{part} 的材料取決於答案，不能加入一件事",
-        "{part} has documents that depend on answers, so it cannot be part of a joint item",
-    ),
     "always-required": (
         "按条件显示的字段不能总是必填，请写入 then",
         "按條件顯示的欄位不能總是必填，請寫入 then",

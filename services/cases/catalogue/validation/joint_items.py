@@ -4,23 +4,25 @@ other."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from decimal import Decimal
 from typing import Any, Final
 
 from contracts.errors import InvalidInput
-from contracts.files import DEFAULT_TYPES
 from contracts.questions import Condition, Form, decimals
 from contracts.typed_forms import asks_for_phone
 from services.cases import answer_rules, validation
 from services.cases.catalogue.errors import ItemError
+from services.cases.catalogue.joint_form import documents
+from services.cases.catalogue.joint_form.renaming import renamed_field
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
 Description = Mapping[str, Any]
 
-_SAME: Final = ("type", "format", "pattern", "items", "x-list", "x-decimals", "x-minimum", "x-maximum")
-_MAX_RULES: Final = ("maxLength", "maximum", "maxItems")
-_MIN_RULES: Final = ("minLength", "minimum", "minItems")
+_SAME: Final = ("type", "format", "pattern", "items", "x-list", "x-decimals")
+_MAX_RULES: Final = ("maxLength", "maximum", "maxItems", "x-maximum")
+_MIN_RULES: Final = ("minLength", "minimum", "minItems", "x-minimum")
 
 
 def errors_of(descriptions: Iterable[Description]) -> Iterator[ItemError]:
@@ -38,8 +40,6 @@ def _errors_of_one(joint: Description, items: Mapping[str, Description]) -> Iter
         item = items.get(part.item)
         if item is None or not item["online"] or "parts" in item:
             found.append(_error(joint, f"$.parts[{index}].item", "part-unknown", part=part.item))
-        elif any(each.depends_on_answers for each in Form.of(item).documents):
-            found.append(_error(joint, f"$.parts[{index}].item", "part-situations", part=part.item))
         else:
             found += _errors_of_mapping(joint, index, part, item)
     found += _errors_of_documents(joint, parts, items)
@@ -86,7 +86,8 @@ def _is_within(condition: Mapping[str, list[Any]], other: Mapping[str, Iterable[
 
 def _errors_of_mapping(joint: Description, index: int, part: Part, item: Description) -> Iterator[ItemError]:
     json_path = f"$.parts[{index}]"
-    asked, answers = item["form"]["properties"], joint["form"]["properties"]
+    answers = joint["form"]["properties"]
+    asked = {name: renamed_field(each, part.joint_name) for name, each in item["form"]["properties"].items()}
     for name in (*part.fields, *part.fixed):
         if name not in asked or (name in part.fields and name in part.fixed):
             yield _error(joint, f"{json_path}.fields.{name}", "part-field-unknown", part=part.item, field=name)
@@ -118,10 +119,15 @@ def _errors_of_documents(
     """
     first: dict[str, tuple[str, Description]] = {}
     for index, part in enumerate(parts):
-        for document in items.get(part.item, {}).get("documents", ()):
-            other, known = first.setdefault(document["code"], (part.item, document))
-            types = set(document.get("accept", DEFAULT_TYPES)) & set(known.get("accept", DEFAULT_TYPES))
-            if set(document.get("proofs", ())) != set(known.get("proofs", ())) or not types:
+        for own in items.get(part.item, {}).get("documents", ()):
+            document, code = documents.in_joint_form(own, joint["parts"][index]), part.documents.get(own["code"])
+            other, known = first.setdefault(code or own["code"], (part.item, document))
+            # whoever gives two documents one code says that they are the same
+            is_same = (
+                not documents.keeps_code(own) if code else set(own.get("proofs", ())) == set(known.get("proofs", ()))
+            )
+            is_twice = other == part.item and known is not document
+            if is_twice or not (is_same and documents.can_share(document, known)):
                 names = {"part": part.item, "other": other, "document": document["code"]}
                 yield _error(joint, f"$.parts[{index}]", "part-document", **names)
 
@@ -157,10 +163,10 @@ def _looser_keyword(answer: Description, asked: Description) -> str | None:
             return rule
     # among choices, only the choices themselves count
     for rule in () if "enum" in asked else _MAX_RULES:
-        if rule in asked and answer.get(rule, asked[rule] + 1) > asked[rule]:
+        if rule in asked and Decimal(answer.get(rule, "Inf")) > Decimal(asked[rule]):
             return rule
     for rule in _MIN_RULES:
-        if rule in asked and answer.get(rule, asked[rule] - 1) < asked[rule]:
+        if rule in asked and Decimal(answer.get(rule, "-Inf")) < Decimal(asked[rule]):
             return rule
     if "enum" in asked and not set(answer.get("enum", [None])) <= set(asked["enum"]):
         return "enum"

@@ -209,7 +209,6 @@ def _references(description: Mapping[str, Any]) -> Iterator[tuple[str, list[str]
         return
     yield "$.result.fields", description.get("result", {}).get("fields", []), _NO_ROWS
     yield "$.named_by", [description["named_by"]] if "named_by" in description else [], _SINGLE
-    yield "$.form", list(fields) if "parts" in description else [], _NO_ROWS
     for part, names in description.get("confirmation", {}).items():
         yield f"$.confirmation.{part}", [*names, *(names.values() if part == "same_as" else ())], _SINGLE
     for code, person in description.get("persons", {}).items():

@@ -54,13 +54,21 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
         case "approve":
             _approve(tx, draft, _require_day(tx, day))
         case "return":
-            if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
-                raise InvalidInput([field_error("/reason", "required", True)])
-            _end(tx, draft, "returned", reason=cleaned)
+            send_back(tx, draft, reason)
         case _:
-            drafts.set_status(tx.session, code, "draft")
+            for each in together.origins(tx, draft):
+                drafts.set_status(tx.session, each.code, "draft")
+                together.update_bundles(tx, each)
     stored = drafts.load(tx.session, code)
     return stored.status if stored else "unchanged"
+
+
+def send_back(tx: Transaction, draft: Draft, reason: str) -> None:
+    if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
+        raise InvalidInput([field_error("/reason", "required", True)])
+    for each in together.origins(tx, draft):
+        _end(tx, each, "returned", reason=cleaned)
+        together.update_bundles(tx, each)
 
 
 def publish_if_ready(tx: Transaction, code: str) -> None:
@@ -77,6 +85,8 @@ def publish_if_ready(tx: Transaction, code: str) -> None:
     if plan is None:
         for each in (each for each in group if each.status == "approved"):
             _end(tx, each, "failed", problems=problems)
+        for each in group:
+            together.update_bundles(tx, each)
     elif all(_is_ready(tx, each) for each in group):
         publishing.apply(tx.session, plan, tx.now)
         for each in group:
@@ -92,12 +102,15 @@ def mark_guide_seen(tx: Transaction, code: str, digest: str) -> None:
 
 
 def _submit(tx: Transaction, draft: Draft, day: str) -> None:
+    draft = together.refreshed(tx, draft)
     with tx.session.begin_nested() as proposals:
-        together.prepare(tx, draft)
+        drafts.set_status(tx.session, draft.code, "submitted")
+        together.update_bundles(tx, draft)
         plan, problems = checks.check(tx, [draft, *together.companions(tx, draft)])
         if plan is None:
             proposals.rollback()
     review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
+    review = replace(review, awaited=together.list_to_agree(tx, draft))
     drafts.set_status(tx.session, draft.code, "submitted" if plan else "draft", asdict(review))
 
 

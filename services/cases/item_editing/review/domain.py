@@ -21,6 +21,10 @@ class Review:
     ended: str = ""
     reason: str = ""
     problems: Sequence[Problem] = ()
+    awaited: Sequence[str] = ()
+    """The parts of a bundle whose departments have yet to agree."""
+    is_proposal: bool = False
+    """Whether a bundle's draft has nothing but what the drafts of its parts need."""
 
     @classmethod
     def of(cls, draft: Draft) -> Review:

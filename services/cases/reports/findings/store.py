@@ -78,8 +78,9 @@ _WAS_HANDED_IN: Final = """(attachments.status = ANY (CAST(:handed_in AS text[])
 _FILES = text(
     f"""
     SELECT number, document, created_at, answers FROM attachments
-    WHERE number = ANY (CAST(:numbers AS text[])) AND {_WAS_HANDED_IN}
-    UNION SELECT cases.number, document, created_at, answers FROM cases JOIN attachments USING (joint)
+    WHERE number = ANY (CAST(:numbers AS text[])) AND joint IS NULL AND {_WAS_HANDED_IN}
+    UNION SELECT cases.number, code_in_part(cases.number, document), created_at, answers
+    FROM cases JOIN attachments USING (joint)
     WHERE cases.number = ANY (CAST(:numbers AS text[])) AND {_WAS_HANDED_IN}
     """  # noqa: S608
 )

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from services.cases.catalogue.rules_without_wording import rules_of
-from services.cases.catalogue.validation import item_rules, joint_items, question_rules
+from services.cases.catalogue.validation import item_rules
 from tests.support.cases.company_item import company_item, text
 
 FIELD, GRANTED = "form.properties", "result.granted.properties"
@@ -78,9 +78,3 @@ def test_a_cell_may_depend_on_an_answer_outside_its_row() -> None:
 def test_another_unit_is_no_mere_rewording() -> None:
     assert rules_of(changed(f"{FIELD}.area.x-unit", text("亩", "mu"))) != rules_of(company_item())
     assert rules_of(changed(f"{FIELD}.area.x-unit", text("平方米", "sq m"))) == rules_of(company_item())
-
-
-def test_a_joint_item_has_no_rows_and_no_part_with_situations() -> None:
-    joint = company_item(code="both", parts=[{"item": "company", "fields": {"company": "company"}}])
-    assert ["depend on answers" in each.reason for each in joint_items.errors_of([joint, company_item()])] == [True]
-    assert ["holders has rows" in text["en"] for _, text in question_rules.errors_of_references(joint)] == [True]

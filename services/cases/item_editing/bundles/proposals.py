@@ -1,0 +1,77 @@
+"""Keeps the form of a bundle's draft in step with its parts."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from dataclasses import asdict
+
+from contracts.item_editing import Source
+from contracts.questions import Form
+from services.cases.catalogue.joint_form import proposal
+from services.cases.catalogue.source.checks import can_compile
+from services.cases.catalogue.source.compiler import Description, split_by_region
+from services.cases.catalogue.validation import joint_items
+from services.cases.item_editing import problems, store
+from services.cases.item_editing.store import Draft
+from services.cases.transaction import Transaction
+
+
+def part_codes(source: Source) -> list[str]:
+    """Return the parts of all regions. A malformed source has none."""
+    joint = [each for each in split_by_region(source).values() if "parts" in each]
+    return [part["item"] for each in joint for part in each["parts"]] if joint and can_compile(source) else []
+
+
+def with_proposal(tx: Transaction, source: Source) -> Source:
+    """Any other source is returned as it is."""
+    is_bundle = part_codes(source) or ("proposed" in source and can_compile(source))
+    return proposal.complete(source, load_parts(tx, source)) if is_bundle else source
+
+
+def load_parts(tx: Transaction, source: Source) -> dict[str, Description]:
+    """Return the parts as they will be when the bundle is published."""
+    coming = {code: item for draft in list_waiting(tx, source) for code, item in _compiled(draft).items()}
+    return {code: coming.get(code, item) for code, item in load_published(tx, part_codes(source)).items()}
+
+
+def list_waiting(tx: Transaction, bundle: Source) -> list[Draft]:
+    """Return the drafts in review that cannot be published without a new version of this bundle."""
+    published = [each for each in load_published(tx, split_by_region(bundle)).values() if "parts" in each]
+    codes = [part["item"] for each in published for part in each["parts"]]
+    drafts = store.list_in_review(tx.session, codes) if codes else []
+    return [draft for draft in drafts if any(_breaks(tx, draft, each) for each in published)]
+
+
+def list_broken(tx: Transaction, draft: Draft) -> list[Description]:
+    """Return the open bundles that this draft of a part would break."""
+    joint = (each for each in tx.catalogue.all() if each.is_joint)
+    codes = [each.code for each in joint if any(part.item in draft.base_versions for part in each.parts)]
+    return [each for each in load_published(tx, codes).values() if "parts" in each and _breaks(tx, draft, each)]
+
+
+def load_published(tx: Transaction, codes: Iterable[str]) -> dict[str, Description]:
+    """The catalogue in memory follows a publication only a moment later."""
+    versions = store.load_published_versions(tx.session, wanted) if (wanted := list(codes)) else {}
+    return {code: tx.item(code, version).description for code, version in versions.items()}
+
+
+def _compiled(draft: Draft) -> dict[str, Description]:
+    report = problems.check(draft.source)
+    return {} if report.errors else {each["code"]: each for each in report.descriptions}
+
+
+def _breaks(tx: Transaction, draft: Draft, bundle: Description) -> bool:
+    """Another fee, text or optional question does not, so a department changes those without waiting for anybody."""
+    if not bundle["online"]:
+        return False
+    before = load_published(tx, (part["item"] for part in bundle["parts"]))
+    after = before | _compiled(draft)
+    # the rules of joint items do not cover questions that are required only under a condition
+    is_more_required = any(not _required(after[code]) <= _required(item) for code, item in before.items())
+    return is_more_required or any(joint_items.errors_of([bundle, *after.values()]))
+
+
+def _required(item: Description) -> set[tuple[str, str]]:
+    questions = (each for each in Form.of(item).questions.values() if proposal.is_required(each))
+    return {(each.name, json.dumps(asdict(each.asked_if), sort_keys=True)) for each in questions}
