@@ -26,7 +26,7 @@ import httpx2
 import psutil  # type: ignore[import-untyped]
 from sqlalchemy import text
 
-from bench import catalogue_search, citizen_pages
+from bench import catalogue_search, citizen_pages, item_saves
 from bench.filing_cost import cpu_by_process
 from bench.support import guide_list
 from bench.support.filings import filing, prepare
@@ -85,6 +85,7 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
 
     yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
     yield Result("memory of cases, more than the demo's", f"{_memory(city) - _memory(demo):.0f} MB", "80 MB")
+    yield from item_saves.measure(city)
     yield _ratio("start up to the first search", _start(city), _start(demo), "s", "1.30")
     baseline = _memory(demo)
     demo.down()

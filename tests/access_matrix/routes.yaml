@@ -347,6 +347,19 @@ routes:
   GET /department/items/{code}/versions: {names: item-review, may: supervisor}
   POST /department/items/{code}/versions: {names: item-review, may: supervisor}
   POST /department/items/{code}/withdrawal: {names: item-review, may: supervisor, sends: {do: restore}}
+  GET /department/items/{code}/service: {names: item-forms}
+  POST /department/items/{code}/service: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/questions: {names: item-forms}
+  POST /department/items/{code}/questions: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/documents: {names: item-forms}
+  POST /department/items/{code}/documents: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/procedure: {names: item-forms}
+  POST /department/items/{code}/procedure: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/file: {names: item-forms}
+  POST /department/items/{code}/file: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/discard: {names: item-forms}
+  POST /department/items/{code}/discard: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/source.yaml: {names: item-forms}
   GET /department/items/{code}/forms: {names: item-forms}
   POST /department/items/{code}/forms: {names: item-forms, sends: {kind: blank}}
   GET /department/texts/{text}: {names: standard-text, may: supervisor}

@@ -101,8 +101,8 @@ KEY_PREFIXES = (
     "preview.", "help.", "privacy.", "accessibility.", "staff-guide.",
     "entries.", "checklist.step.", "checklist.setting.",
     "item-field.", "item-hint.", "item-option.", "item-answer.", "item-refused.",
-   
-    "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-", "staff-case.reason-",
+    "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-",
+    "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",

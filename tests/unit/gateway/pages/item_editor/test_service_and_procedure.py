@@ -56,13 +56,13 @@ def test_a_condition_on_the_age_asks_for_the_birthday() -> None:
 
 def test_a_district_differs_only_in_what_is_entered() -> None:
     drafts = Drafts(fee=20)
-    drafts.open("service").send({"districts.add": "510104"})
-    page = drafts.open("service", "district-510104").send(
-        {"district-510104.fee": "0", "district-510104.guide.phone": "1"}
+    drafts.open("service").send({"districts.add": "511603"})
+    page = drafts.open("service", "district-511603").send(
+        {"district-511603.fee": "0", "district-511603.guide.phone": "1"}
     )
-    page = page.send({"district-510104.guide.phone": ""})
-    assert (drafts.source["regions"], drafts.errors) == ({"510104": {"fee": 0}}, [])
-    page.send(do="district-510104:remove")
+    page = page.send({"district-511603.guide.phone": ""})
+    assert (drafts.source["regions"], drafts.errors) == ({"511603": {"fee": 0}}, [])
+    page.send(do="district-511603:remove")
     assert drafts.source == drafts.history[0]
 
 
