@@ -145,6 +145,11 @@ def granted_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple
     return in_words([each for each in result["fields"] if each["name"] in result["granted"]], translate)
 
 
+def stated_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+    """Return what a result states besides what was granted, such as the holder's address."""
+    return in_words([each for each in result["fields"] if each["name"] not in result["granted"]], translate)
+
+
 def in_words(fields: Iterable[dict[str, Any]], translate: Catalogue) -> list[tuple[str, str]]:
     """Return fields of a result in pairs of a title and a text."""
     return [(translate.pick(each["title"]), answer_in_words(each, translate)) for each in fields]

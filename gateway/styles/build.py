@@ -106,7 +106,7 @@ def main() -> None:
     compile_style_sheets()
     copy_notice()
     copy_scripts()
-    icons_and_pictures.draw(MODULES, BUILD, permission())
+    icons_and_pictures.draw(MODULES, BUILD)
 
 
 if __name__ == "__main__":

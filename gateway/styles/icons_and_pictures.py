@@ -1,4 +1,4 @@
-"""Copies the icons and pictures that the pages use from three npm packages, and nothing else."""
+"""Copies the icons and pictures that the pages use from two npm packages, and nothing else."""
 
 from __future__ import annotations
 
@@ -47,25 +47,36 @@ ICONS: Final = (
     "users",
 )
 """The icons for actions. They come from the npm package `@tabler/icons`."""
-PICTURES: Final = (
-    "baby",
-    "backpack",
-    "bell",
-    "bouquet",
-    "briefcase",
-    "candle",
-    "classical-building",
-    "convenience-store",
-    "handshake",
-    "hospital",
-    "house-with-garden",
-    "hugging-face",
-    "identification-card",
-    "old-woman",
-    "party-popper",
-    "ring",
+CITIZEN_ICONS: Final = (
+    *("chart-bar", "circle-check", "confetti", "edit", "file-text", "heart-handshake", "home", "messages", "scan"),
+    *("speakerphone", "user", "lock", "devices", "user-x"),
 )
-"""The pictures for tiles and life events. They come from the npm package `@iconify-json/fluent-emoji-flat`."""
+"""The icons of the citizens' tabs, shortcuts, menus and good wishes."""
+THEME_ICONS: Final = {
+    "child": "baby-carriage",
+    "moving": "home-move",
+    "business": "building-store",
+    "old-age": "old",
+    "school-start": "backpack",
+    "work-life": "briefcase",
+    "marriage": "hearts",
+    "illness": "stethoscope",
+    "death": "candle",
+    "registration": "id",
+    "family": "home-heart",
+    "health": "first-aid-kit",
+    "work": "shield-check",
+    "benefits": "gift",
+    "education": "school",
+    "housing": "building-community",
+    "transport": "car",
+    "companies": "building-store",
+    "land": "trees",
+    "leisure": "ball-basketball",
+    "law": "scale",
+    "others": "category",
+}
+"""The icon of each life event and theme."""
 ILLUSTRATIONS: Final = (
     "identity",
     "no-search-results",
@@ -76,36 +87,33 @@ ILLUSTRATIONS: Final = (
 SPRITE: Final = "icons.svg"
 FOLDER: Final = "pictures"
 _SVG: Final = '<svg xmlns="http://www.w3.org/2000/svg"'
-_EMOJI_COPYRIGHT: Final = "MIT License\n\nCopyright (c) Microsoft Corporation.\n\n"
 
 
 def files(build: Path) -> list[Path]:
     """Return the paths of all files that `draw` writes below the folder `build`."""
-    names = [*PICTURES, *ILLUSTRATIONS]
-    notices = [f"{each}.LICENSE.txt" for each in ("icons", "pictures", "illustrations")]
-    return [build / SPRITE, *(build / FOLDER / f"{name}.svg" for name in names), *(build / each for each in notices)]
+    notices = [f"{each}.LICENSE.txt" for each in ("icons", "illustrations")]
+    return [
+        build / SPRITE,
+        *(build / FOLDER / f"{name}.svg" for name in ILLUSTRATIONS),
+        *(build / each for each in notices),
+    ]
 
 
-def draw(modules: Path, build: Path, permission: str) -> None:
-    """Copy the icons and pictures from the npm packages into the folder `build`. `permission` is the text of the MIT
-    licence, for the package that lacks it."""
+def draw(modules: Path, build: Path) -> None:
+    """Copy the icons and pictures from the npm packages into the folder `build`."""
     shutil.rmtree(build / FOLDER, ignore_errors=True)
     (build / FOLDER).mkdir(parents=True)
     icons, illustrations = modules / "@tabler" / "icons", modules / "@gravity-ui" / "illustrations"
     (build / SPRITE).write_text(_sprite(json.loads((icons / "tabler-nodes-outline.json").read_text())))
-    emoji = json.loads((modules / "@iconify-json" / "fluent-emoji-flat" / "icons.json").read_text())["icons"]
-    for name in PICTURES:
-        drawn = f'{_SVG} viewBox="0 0 32 32">{emoji[name]["body"]}</svg>'
-        (build / FOLDER / f"{name}.svg").write_text(drawn)
     for name in ILLUSTRATIONS:
         shutil.copyfile(illustrations / "svgs" / f"{name}-light.svg", build / FOLDER / f"{name}.svg")
     shutil.copyfile(icons / "LICENSE", build / "icons.LICENSE.txt")
     shutil.copyfile(illustrations / "LICENSE", build / "illustrations.LICENSE.txt")
-    (build / "pictures.LICENSE.txt").write_text(_EMOJI_COPYRIGHT + permission)
 
 
 def _sprite(nodes: dict[str, list[tuple[str, dict[str, str]]]]) -> str:
-    return f"{_SVG}>{''.join(_symbol(name, nodes[name]) for name in ICONS)}</svg>"
+    names = sorted({*ICONS, *CITIZEN_ICONS, *THEME_ICONS.values()})
+    return f"{_SVG}>{''.join(_symbol(name, nodes[name]) for name in names)}</svg>"
 
 
 def _symbol(name: str, shapes: list[tuple[str, dict[str, str]]]) -> str:

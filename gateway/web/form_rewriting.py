@@ -29,7 +29,7 @@ _LIMITED: Final = re.compile(
 )
 _VALUE: Final = re.compile(r'(?<![\w-])value="([^"]*)"')
 _LANGUAGES: Final = re.compile(r'<ul class="oh-languages">.*?</ul>', re.DOTALL)
-_LANGUAGE: Final = re.compile(r'<a href="([^"]*)" ((?:lang|class)="[\w-]+")(?: hreflang="[\w-]+")?>([^<]*)</a>')
+_LANGUAGE: Final = re.compile(r'<a href="([^"]*)" ((?:lang|class)="[\w-]+")(?: hreflang="[\w-]+")?>(.*?)</a>')
 
 
 class _Form(NamedTuple):

@@ -46,10 +46,6 @@ _WORK: Final = (
 )
 """The work pages of staff, each with the roles that it is for. After signing in, staff see the first page for their
 roles. Somebody who is both officer and clerk begins with the worklist, because its cases have time limits."""
-_OWN: Final = (("/cases", "cases.title"), ("/inbox", "inbox.title"))
-
-Entry = tuple[str, str]
-"""A link in the navigation: its path, and the key of its title in the catalogues."""
 
 
 def start_of(actor: Actor, *, has_hall: bool) -> str:
@@ -58,22 +54,6 @@ def start_of(actor: Actor, *, has_hall: bool) -> str:
         # this path decides between the checklist and their first work page
         return "/operator/"
     return next((link.path for link in work_of(frozenset(actor.roles), has_hall=has_hall)), "/")
-
-
-def entries(channel: Channel, visitor: Visitor | None) -> list[Entry]:
-    """Return the links in the navigation of the citizens' frame."""
-    if channel not in (WEB_CHANNEL, HALL_CHANNEL):
-        cases = "hall.their-cases" if channel is VISIT_CHANNEL else "cases.title"
-        return [(f"{channel.base}/", "home.link"), (f"{channel.base}/cases", cases)] if visitor else []
-    return [("/", "home.link"), *_OWN] if channel is WEB_CHANNEL else []
-
-
-def entry_of(page: str, shown: list[Entry]) -> str | None:
-    """Return the path of the navigation link that is highlighted on this page. If the page is below several of the
-    linked ones, it is the longest path. Links to home pages are only highlighted on these pages themselves."""
-    first = {"/", *(path for path, key in shown if key == "home.link")}
-    above = [each for each, _ in shown if page == each or (each not in first and _is_below(page, each))]
-    return max(above, key=len, default=None)
 
 
 def guide_at(channel: Channel, visitor: Visitor | None) -> str:
@@ -87,7 +67,3 @@ def guide_at(channel: Channel, visitor: Visitor | None) -> str:
 @cache
 def work_of(roles: frozenset[str], *, has_hall: bool) -> tuple[Link, ...]:
     return tuple(link for needed, link in _WORK if needed & roles and (has_hall or link.path != COUNTER))
-
-
-def _is_below(page: str, entry: str) -> bool:
-    return page.startswith(f"{entry.rstrip('/')}/")

@@ -58,7 +58,7 @@ from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
 from gateway.web.language_preference import save_chosen_language
-from gateway.web.navigation import entries, entry_of, guide_at
+from gateway.web.navigation import guide_at
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import code_for
 from gateway.web.redirects import page_of
@@ -232,8 +232,6 @@ class Page:
             channel_name=self.channel.name,
             phone_code=partial(code_for, self),
             base=self.channel.base,
-            navigation=entries(self.channel, self.visitor),
-            entry_of=entry_of,
             staff_guide=guide_at(self.channel, self.visitor),
             unread=unread_badge.known(self),
             acting=self.acting,

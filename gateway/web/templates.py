@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Mapping, MutableMapping
-from functools import cache, partial
+from collections.abc import Hashable, Mapping, MutableMapping
+from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, cast
 
@@ -24,10 +24,13 @@ from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, SITE_NAME, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
+from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.dates import expected_on
 from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
+from gateway.web.tab_bar import is_form, tab_of
+from gateway.web.untranslated import with_lang
 
 _FOLDER = Path(__file__).parents[1]
 STATIC = _FOLDER / "static"
@@ -75,8 +78,34 @@ def icon(name: str) -> Markup:
 
 
 @cache
-def picture(name: str, size: int = 56) -> Markup:
-    """Return a picture for a subject. `gateway/styles/icons_and_pictures.py` lists those that exist."""
+def badge(name: str) -> Markup:
+    """Return an icon on a coloured square, which stands for a subject."""
+    return Markup('<span class="oh-badge">{}</span>').format(icon(name))
+
+
+def theme_badge(theme: str) -> Markup:
+    return badge(THEME_ICONS.get(theme, THEME_ICONS["others"]))
+
+
+@lru_cache(maxsize=1024)
+def fragment(language: str, macro: str, *args: Hashable) -> Markup:
+    """Return what a macro of `shared/fragments.html` renders, from a cache. The macro sees only its arguments, and
+    these must not be personal data."""
+    module = TEMPLATES[language].get_template("shared/fragments.html").module
+    return Markup(with_lang(str(getattr(module, macro)(*args))))  # noqa: S704 - escaped by Jinja
+
+
+_TIME_RANGE: Final = re.compile(r"(?:[上下]午 ?)?\d\d?[:：]\d\d ?[-–—~～至]+ ?\d\d?[:：]\d\d")
+
+
+def opening_hours(text: str) -> Markup:
+    """Return opening hours with markup that keeps each range of times on one line."""
+    return Markup(_TIME_RANGE.sub(r'<span class="oh-unit">\g<0></span>', str(escape(text))))  # noqa: S704 - escaped here
+
+
+@cache
+def picture(name: str, size: int) -> Markup:
+    """Return an illustration. `gateway/styles/icons_and_pictures.py` lists those that exist."""
     drawn = Markup('<img class="oh-picture" src="{}" width="{}" height="{}" alt="">')
     return drawn.format(built(f"pictures/{name}.svg"), size, size)
 
@@ -167,6 +196,12 @@ def _environment(translate: Catalogue) -> Environment:
         "style": style,
         "icon": icon,
         "picture": picture,
+        "badge": badge,
+        "theme_badge": theme_badge,
+        "fragment": partial(fragment, translate.language),
+        "opening_hours": lambda hours: opening_hours(translate.pick(hours)),
+        "tab_of": tab_of,
+        "is_form": is_form,
         "mask": mask,
         "pressable": pressable,
         "whose": whose,

@@ -246,6 +246,7 @@ routes:
   POST /cases/{number}/call: {names: case, may: clerk officers, sends: {outcome: x}}
   POST /cases/{number}/missing: {names: case, may: clerk officers, sends: {call_note: photo}}
   GET /certificates/{number}: {names: certificate}
+  GET /certificates/{number}/changed: {names: certificate}
   POST /certificates/{number}/renew: {names: certificate}
   POST /account/evidence/{number}/{document}: {names: evidence, may: citizen, once: true}
 

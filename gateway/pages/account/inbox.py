@@ -17,6 +17,7 @@ router = APIRouter(prefix="/inbox")
 
 PAGE_SIZE: Final = 20
 ANSWERED: Final = "message.answered"
+INVITATIONS: Final = ("rating.invited", "rating.reminded")
 
 
 @router.get("")
@@ -25,6 +26,7 @@ async def show_inbox(page: ThisPage, cursor: Annotated[str | None, Query(max_len
     inbox = await page.call(notify.open_inbox, PAGE_SIZE, cursor)
     page.unread = inbox["unread"]
     answers, named = await asyncio.gather(_answers(page, inbox["items"]), _named(page, inbox["items"]))
+    inbox = inbox | {"items": [_with_headline(thread) for thread in inbox["items"]]}
     offers_notices = are_offered(page)
     return page.render("account/inbox.html", inbox=inbox, answers=answers, named=named, offers_notices=offers_notices)
 
@@ -34,6 +36,13 @@ async def mark_all_read(page: ThisPage) -> Response:
     """Mark all messages as read, also those on other pages of the inbox."""
     await page.call(notify.mark_all_read)
     return RedirectResponse(f"{page.channel.base}/inbox", 303)
+
+
+def _with_headline(thread: dict[str, Any]) -> dict[str, Any]:
+    """Add the message that stands for the thread. An invitation to rate follows every decision, and would hide it."""
+    messages = thread["messages"]
+    headline = next((each for each in messages if each["event"] not in INVITATIONS), messages[0])
+    return thread | {"headline": headline, "invites_rating": messages[0]["event"] in INVITATIONS}
 
 
 async def _named(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:

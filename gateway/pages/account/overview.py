@@ -13,27 +13,27 @@ router = APIRouter(prefix="/account")
 
 GROUPS: Final = {
     "account.papers": (
-        ("/certificates", "certificates.title", "certificates.about"),
-        ("/account/postal-address", "postal.title", "postal.account"),
+        ("/certificates", "certificates.title", "certificates.about", "id"),
+        ("/account/postal-address", "postal.title", "postal.account", "map-pin"),
     ),
     "account.people": (
-        ("/account/assurance", "assurance-page.title", "assurance-page.account"),
-        ("/account/mandates", "mandates.title", "account.mandates"),
+        ("/account/assurance", "assurance-page.title", "assurance-page.account", "user-check"),
+        ("/account/mandates", "mandates.title", "account.mandates", "users"),
     ),
     "account.sign-in": (
-        ("/account/security", "security.title", "account.security"),
-        ("/account/sessions", "sessions.title", "sessions.account"),
+        ("/account/security", "security.title", "account.security", "lock"),
+        ("/account/sessions", "sessions.title", "sessions.account", "devices"),
     ),
     "account.own-data": (
-        ("/account/access-log", "access-log.title", "account.access-log"),
-        ("/account/evidence", "evidence.own-title", "evidence.own-about"),
-        ("/account/offers", "offers.hidden-title", "offers.account"),
-        ("/account/data", "own-data.title", "own-data.about"),
-        ("/account/close", "close.title", "close.account"),
+        ("/account/access-log", "access-log.title", "account.access-log", "eye"),
+        ("/account/evidence", "evidence.own-title", "evidence.own-about", "certificate"),
+        ("/account/offers", "offers.hidden-title", "offers.account", "star"),
+        ("/account/data", "own-data.title", "own-data.about", "download"),
+        ("/account/close", "close.title", "close.account", "user-x"),
     ),
 }
-"""The areas of the page about one's own account, in their order, by the headings above them. Each area has a path, and
-the keys of its title and its description. To add an area, add a line."""
+"""The areas of the page about one's own account, in their order, by the headings above them. Each area has a path,
+the keys of its title and its description, and an icon. To add an area, add a line."""
 
 
 @router.get("")
@@ -43,5 +43,5 @@ async def go_to_account() -> Response:
 
 @router.get("/")
 async def show_account(page: ThisPage) -> Response:
-    visitor = page.signed_in
-    return page.render("account/overview.html", name=visitor.name, groups=GROUPS)
+    _ = page.signed_in
+    return page.render("account/overview.html", groups=GROUPS)

@@ -44,7 +44,7 @@ async def show_start(page: ThisPage, filters: index.Filters) -> Response:
 
 @router.get("/me")
 async def show_me(page: ThisPage) -> Response:
-    """The app's second page: one's account, the language, and the scanner for codes."""
+    """The tab about the person: their applications, their account, and the scanner for codes."""
     return page.render("app/me.html")
 
 

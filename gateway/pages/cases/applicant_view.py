@@ -40,6 +40,7 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
     entries = [entry for entry in newest_first if entry["event"] != REDUNDANT_EVENT]
     return {
         "stands": status_text.for_applicant(file, page.translate),
+        "handover": status_text.handover_of(file, page.translate),
         "now": clock.now().isoformat(),
         "next_step": next_step(shown),
         "can_rate": can_rate,

@@ -23,11 +23,11 @@ _RULING: Final = "ruling"
 """The kind of service item in which one party wins and another one loses. Good wishes would be wrong there."""
 
 _OCCASIONS: Final = (
-    ("child-registration", {"child", "registration"}, "baby"),
-    ("child", {"child"}, "baby"),
-    ("business", {"business"}, "convenience-store"),
-    ("moving", {"moving"}, "house-with-garden"),
-    ("other", set[str](), "party-popper"),
+    ("child-registration", {"child", "registration"}, "baby-carriage"),
+    ("child", {"child"}, "baby-carriage"),
+    ("business", {"business"}, "building-store"),
+    ("moving", {"moving"}, "home-heart"),
+    ("other", set[str](), "confetti"),
 )
 """The kinds of banners. Each row has the name of its text (`good.<name>`), the themes that the service item must have,
 and the picture. The first row that fits is used."""

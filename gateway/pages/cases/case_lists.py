@@ -95,11 +95,15 @@ async def search(page: ThisPage) -> Response:
 
 async def _show_by_state(page: Page) -> Response:
     own, _ = await asyncio.gather(page.call(cases.list_by_state), page.count_unread())
+    waiting, under_way, done = own["waiting"], own["under_way"], own["done"]
+    if page.channel is not KIOSK_CHANNEL:
+        waiting = todo_links.one_for_each_case(waiting)
+        under_way, done = todo_links.without(waiting, under_way), todo_links.without(waiting, done)
     return page.render(
         "kiosk/cases.html" if page.channel is KIOSK_CHANNEL else "cases/my_cases.html",
-        waiting=todo_links.with_urls(own["waiting"], page.channel.base),
-        under_way=own["under_way"] | {"groups": groups_of(own["under_way"]["items"])},
-        done=own["done"],
+        waiting=todo_links.with_urls(waiting, page.channel.base),
+        under_way=under_way | {"groups": groups_of(under_way["items"])},
+        done=done,
         asked={},
         faults={},
         **_choices(page),

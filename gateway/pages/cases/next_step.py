@@ -174,7 +174,8 @@ def _fetch(shown: Shown) -> NextStep | None:
         "next.result-online" if is_online else "next.result-paper", name=shown.translate.pick(result["name"])
     )
     button = shown.translate(f"result.see-{there['form']}") if there else ""
-    return NextStep(text, button, "/result", is_fetched_at="counter" in result.get("delivery", ("counter",)))
+    is_fetched_at = "counter" in result.get("delivery", ("counter",))
+    return NextStep(text, button, "/result", is_fetched_at=is_fetched_at, is_wish=is_online)
 
 
 def _read_refusal(shown: Shown) -> NextStep | None:

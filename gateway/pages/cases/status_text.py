@@ -70,13 +70,27 @@ _RULES: Final[tuple[_Rule, ...]] = (
 )
 
 
+def _state_of(file: CaseFile) -> str:
+    case = file["case"]
+    events = [entry["event"] for entry in file["history"] if entry["event"] in _DECISIVE_EVENTS]
+    situation = _Situation(case, events[-1] if events else "", (file.get("result") or {}).get("status") == "superseded")
+    return next(name for name, fits in _RULES if fits(situation))
+
+
+def handover_of(file: CaseFile, translate: Catalogue) -> str | None:
+    """Say where the result is, for a page whose heading already says "approved". Return an empty string while it waits
+    to be collected, which the next step explains, and `None` for a case in any other state."""
+    name = _state_of(file)
+    if name == "granted":
+        return ""
+    return translate(f"handover.{name}") if f"handover.{name}" in translate else None
+
+
 def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case for its applicant. If there is a day by which somebody has to act, a second sentence
     names it. `file` is the response of `cases.get_case_file`."""
     case = file["case"]
-    events = [entry["event"] for entry in file["history"] if entry["event"] in _DECISIVE_EVENTS]
-    situation = _Situation(case, events[-1] if events else "", (file.get("result") or {}).get("status") == "superseded")
-    name = next(name for name, fits in _RULES if fits(situation))
+    name = _state_of(file)
     step = workflow_steps.current_of(file, translate) if name == "awaits-applicant" else None
     status_sentence = translate(
         "stands.awaits-step" if step else f"stands.{name}",

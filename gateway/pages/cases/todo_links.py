@@ -5,11 +5,30 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from chassis.domain.case_responses import FirstCases
+
 
 def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
     """Return the things that a person has to do, each with the URL (key `address`) of the page on which they can do
     it."""
     return [each | {"address": base + _page_of(each)} for each in map(_with_kind, waiting)]
+
+
+def one_for_each_case(waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Keep the most urgent to-do of each case, which is the first. The case's page has the others. A certificate that
+    is about to expire is rather renewed than collected."""
+    kept: dict[str, dict[str, Any]] = {}
+    for each in waiting:
+        key = each.get("number") or each["draft"]
+        if key not in kept or each["kind"] == "renew":
+            kept[key] = each
+    return list(kept.values())
+
+
+def without(waiting: list[dict[str, Any]], listed: FirstCases) -> FirstCases:
+    """Return a list of cases without those that the page already shows as to-dos."""
+    shown = {each.get("number") for each in waiting}
+    return {"items": [case for case in listed["items"] if case["number"] not in shown], "has_more": listed["has_more"]}
 
 
 def _with_kind(each: dict[str, Any]) -> dict[str, Any]:

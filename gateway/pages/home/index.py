@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, HTTPException, Query, Request
+from fastapi import APIRouter, Depends, HTTPException, Request
+from fastapi.exceptions import RequestValidationError
+from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
@@ -16,7 +18,7 @@ from contracts.typed import case_number, is_case_number
 from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
-from gateway.pages.home.cached_sections import render_sections
+from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
@@ -30,22 +32,22 @@ AUDIENCES = ("individual", "organisation")
 SEARCH_PARAMS = ("q", "department", "kind", "audience", "online", "theme", "cursor")
 """The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
 
-Part = Annotated[str, Query(max_length=64)]
+Part = Annotated[str, Field(max_length=64)]
 
 
 @dataclass(frozen=True, slots=True)
 class SearchFilters:
     """A search for items, from the page's query string. Unknown values are ignored."""
 
-    is_search: bool
-    q: str
-    department: str
-    kind: str
-    audience: str
-    online: str
-    theme: str
-    cursor: str | None
-    main_item: str
+    is_search: bool = False
+    q: SearchText = ""
+    department: Part = ""
+    kind: Part = ""
+    audience: Part = ""
+    online: Part = ""
+    theme: Part = ""
+    cursor: Annotated[str | None, Field(max_length=200)] = None
+    main_item: Annotated[str, Field(max_length=2000)] = ""
 
     def search(self, cards: Cards) -> ItemSearch:
         return ItemSearch(
@@ -76,27 +78,28 @@ class SearchFilters:
         return replace(self, department=card["department"], main_item=card["main_item"]["zh-Hans"]).address
 
 
-async def get_filters(
-    request: Request,
-    q: SearchText = "",
-    department: Part = "",
-    kind: Part = "",
-    audience: Part = "",
-    online: Part = "",
-    theme: Part = "",
-    cursor: Annotated[str | None, Query(max_length=200)] = None,
-    main_item: Annotated[str, Query(max_length=2000)] = "",
-) -> SearchFilters:
-    return SearchFilters(
-        is_search=any(name in request.query_params for name in SEARCH_PARAMS),
-        q=q,
-        department=_clean(department),
-        kind=_clean(kind),
-        audience=audience if audience in AUDIENCES else "",
-        online="1" if online == "1" else "",
-        theme=_clean(theme),
-        cursor=cursor,
-        main_item=main_item,
+_NO_SEARCH = SearchFilters()
+_ALL = SearchFilters(is_search=True)
+_VALIDATOR = TypeAdapter(SearchFilters)
+
+
+async def get_filters(request: Request) -> SearchFilters:
+    """Read the search from the URL. As parameters of the route, the filters would take a tenth of the home page's time,
+    although most requests have none."""
+    query = request.query_params
+    if not query:
+        return _NO_SEARCH
+    try:
+        given = _VALIDATOR.validate_python({**query, "is_search": any(name in query for name in SEARCH_PARAMS)})
+    except ValidationError as error:
+        raise RequestValidationError([{**each, "loc": ("query", *each["loc"])} for each in error.errors()]) from None
+    return replace(
+        given,
+        department=_clean(given.department),
+        kind=_clean(given.kind),
+        audience=given.audience if given.audience in AUDIENCES else "",
+        online="1" if given.online == "1" else "",
+        theme=_clean(given.theme),
     )
 
 
@@ -134,24 +137,26 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
     district = page.district.code
     if filters.is_search:
         cards = Cards(district, variants=not filters.main_item, main_item=filters.main_item)
-        return page.render("home/search.html", filters=filters, items=await page.items.search(filters.search(cards)))
-    guide = render_sections(
-        await page.items.guide(district),
-        page.translate,
-        page.channel.base,
-        district,
-        is_signed_in=page.visitor is not None,
-    )
-    context: dict[str, Any] = {
-        "guide": guide,
-    }
+        items = await page.items.search(filters.search(cards))
+        # the tab "services" opens the whole list, and people find their way in it by theme
+        is_whole = filters == _ALL and items.get("total", 0) > FEW
+        subjects = (await _sections(page)).subjects if is_whole else ""
+        return page.render("home/search.html", filters=filters, items=items, subjects=subjects)
+    guide = await _sections(page)
     if page.visitor is None:
-        return page.render("home/home.html", todos=None, is_staff=False, **context)
+        return page.render("home/home.html", todos=None, is_staff=False, guide=guide)
     own, _ = await asyncio.gather(
         page.call(cases.get_overview, page.visitor.age, district=district or None), page.count_unread()
     )
-    shown = own | {"waiting": todo_links.with_urls(own["waiting"], page.channel.base)}
-    return page.render("home/home.html", todos=shown, is_staff=is_staff(page), **context)
+    waiting = todo_links.with_urls(todo_links.one_for_each_case(own["waiting"]), page.channel.base)
+    shown = own | {"waiting": waiting, "under_way": todo_links.without(waiting, own["under_way"])}
+    return page.render("home/home.html", todos=shown, is_staff=is_staff(page), guide=guide)
+
+
+async def _sections(page: Page) -> CachedSections:
+    district = page.district.code
+    data = await page.items.guide(district)
+    return render_sections(data, page.translate, page.channel.base, district, is_signed_in=page.visitor is not None)
 
 
 @router.get("/place-picture")

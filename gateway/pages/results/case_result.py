@@ -7,10 +7,11 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
+from chassis.util import clock
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
-from gateway.certificates.texts import granted_in_words
+from gateway.certificates.texts import granted_in_words, stated_in_words
 from gateway.files.service import Files
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
@@ -38,12 +39,16 @@ async def _show(
     base_url = page.request.app.state.settings.base_url
     # nobody can save a file at a kiosk, so its QR code opens the result's page on the citizen's phone
     path = f"/cases/{number}/result" if page.channel is KIOSK_CHANNEL else f"/verify/{result['code']}"
+    can_be_shown = result["form"] == "certificate" and result["code"] and result["status"] in ("valid", "expired")
     return page.render(
         "results/result.html",
         status,
         headers={"Cache-Control": "no-store"},
         result=result,
         granted_fields=granted_in_words(result, page.translate),
+        is_card=can_be_shown and page.channel.is_own_device and not page.actor.roles and not page.acting,
+        stated=stated_in_words(result, page.translate),
+        now=clock.now().isoformat(),
         case=number,
         qr=inline_svg(base_url + path),
         verify_page=f"{base_url}/verify",

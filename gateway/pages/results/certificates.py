@@ -7,13 +7,14 @@ import zlib
 from contextlib import suppress
 from functools import partial
 from typing import Annotated
+from urllib.parse import urlencode
 
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
-from gateway.certificates.texts import granted_in_words
+from gateway.certificates.texts import granted_in_words, stated_in_words
 from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage
@@ -66,10 +67,23 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
         headers=_NO_STORE,
         certificate=found,
         granted_fields=granted,
+        stated=stated_in_words(found, page.translate),
         qr=qr,
         fault=error,
         now=now,
     )
+
+
+@router.get("/{number:code}/changed")
+async def show_amendments(page: ThisPage, number: str) -> Response:
+    """Show the services that change what a certificate states. Without any, begin a message to its issuer."""
+    found = await page.call_as_oneself(cases.get_certificate, number)
+    text = page.translate("certificates.changed-begins")
+    message_url = f"/messages/new?{urlencode({'case': found['case'], 'text': text})}"
+    # during an upgrade, an older `cases` may respond
+    if not found.get("amendments"):
+        return RedirectResponse(message_url, 303)
+    return page.render("results/amendments.html", headers=_NO_STORE, certificate=found, message_url=message_url)
 
 
 @router.post("/{number:code}/renew")

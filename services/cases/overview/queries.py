@@ -183,9 +183,12 @@ def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
 
 def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list[dict[str, Any]]:
     """Return the items that may be useful for the person, each with the reason. Offers that they have switched off
-    are left out."""
+    are left out, and so are services that the page already shows, such as one whose result is ready."""
+    shown = [row for part in ("ready", "awaited", "under_way", "begun") for row in found[part]]
+    in_hand = {code for item in {row["item"] for row in shown} for code in districts.codes_of(tx.catalogue, item)}
     declined = {code for row in found["declined"] for code in districts.codes_of(tx.catalogue, row["item"])}
-    offers = [*_ending_later(tx, found), *_fitting(tx, age, found, district)]
+    fitting = (offer for offer in _fitting(tx, age, found, district) if offer["item"] not in in_hand)
+    offers = [*_ending_later(tx, found), *fitting]
     return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
 
 

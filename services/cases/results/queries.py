@@ -15,6 +15,7 @@ from services.cases import access_log
 from services.cases import store as cases
 from services.cases.beneficiary_name import list_named
 from services.cases.case_number import filing_day
+from services.cases.catalogue.amendments import amendments_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.draft_access import parse_id
@@ -159,7 +160,10 @@ def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
     result, content = require_own(tx, number)
     access_log.log_personal_data_access(tx, result.holder, access.RESULT)
     item = tx.item(result.item, result.item_version)
-    return _view(tx, result, content, filing_day(tx.now)) | {"photo": shown_photo(tx, result, item)}
+    return _view(tx, result, content, filing_day(tx.now)) | {
+        "photo": shown_photo(tx, result, item),
+        "amendments": amendments_of(tx.catalogue, item),
+    }
 
 
 def may_renew(tx: Transaction, result: Result) -> bool:
