@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
+from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import browser_variants, long
 
@@ -33,6 +34,23 @@ def test_a_correction_is_one_click_away(browser, base, asked, language, scripts)
         follow(row.get_by_role("link", name=translate("waiting-button.correct")))
         expect(page).to_have_url(f"{base}/cases/{asked}/correct")
         expect(page.get_by_role("button", name=translate("correct.submit"))).to_be_visible()
+
+
+def test_a_phone_has_one_header_row_and_a_bar_that_gives_way(browser, base, asked):  # noqa: F811
+    with visiting(browser, base, "zh-Hans", scripts=False) as page:
+        sign_in_unseen(page)
+        page.set_viewport_size(PHONE)
+        page.goto("/")
+        bar = page.locator(".oh-tabs")
+        expect(bar.get_by_role("link")).to_contain_text(["首页", "办事", "证照", "消息", "我的"])
+        expect(page.locator(".oh-languages").get_by_role("link")).to_contain_text(["繁體", "English", "大字"])
+        assert bar.bounding_box()["y"] + bar.bounding_box()["height"] == PHONE["height"]
+        assert page.locator("header").bounding_box()["height"] < 60
+        assert page.locator("footer").bounding_box()["height"] < 200
+        page.locator("#q").focus()
+        expect(bar).to_be_hidden()
+        page.goto(f"/cases/{asked}/correct")
+        expect(bar).to_be_hidden()
 
 
 # English texts are the longest

@@ -198,6 +198,12 @@ def test_offers_match_the_person_and_are_hidden_when_declined(person):
     assert person.offered(NOW + timedelta(hours=2)) == after[:1]
 
 
+def test_a_card_that_is_ready_is_not_offered(person):
+    person.grant("newborn-social-card")
+    person.grant("birth-registration", NOW + timedelta(hours=1))
+    assert person.offered(NOW + timedelta(hours=2)) == [("newborn-insurance", "result")]
+
+
 def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
     person.grant(at=NOW - timedelta(days=300))
     assert person.offered() == [("residence-permit", "end")]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -10,6 +11,7 @@ import pytest
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.approval_banner import approval_banner_of
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_gateway_client, make_token, web_session
+from tests.support.gateway.sessions import signed_in
 
 TRANSLATE = CATALOGUES["en"]
 HELPER = {"id": "agent-1", "kind": "helps", "name": "Li Na", "item": None, "number": None}
@@ -88,3 +90,19 @@ def test_no_congratulation_for_an_old_revoked_or_refused_result() -> None:
     assert good_news_title(["moving"], days=40) is None
     assert good_news_title(["moving"], is_revoked=True) is None
     assert good_news_title(["moving"], decision="refused") is None
+
+
+@pytest.mark.parametrize("theme", ["moving", "death"])
+@pytest.mark.parametrize("delivered_by", [None, "download"])
+def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: str, delivered_by: str | None) -> None:
+    file = FILE | {
+        "case": FILE["case"] | {"status": "closed", "decision": "approved", "delivered_by": delivered_by},
+        "item": ITEM | {"themes": [theme], "result": RESULT},
+        "history": [HISTORY[0] | {"event": "case.approved", "at": datetime.now(UTC).isoformat(), "note": None}],
+        "result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": []},
+        "actions": [],
+    }
+    _, gateway = signed_in({"cases.get_case_file": file, "rating.get_rating": None})
+    unfolded = re.sub(r"(?s)<details.*?</details>", "", gateway.get("/cases/OH-1?lang=zh-Hans").text)
+    assert len(re.findall("批准|办好", unfolded)) == 1
+    assert unfolded.count('class="govuk-button" href="/cases/OH-1/result"') == 1

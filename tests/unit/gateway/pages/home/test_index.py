@@ -90,7 +90,7 @@ def test_small_catalogue_shows_no_themes() -> None:
 
 
 def test_home_page_shows_personal_sections_before_the_catalogue() -> None:
-    under_way = {"items": [CASE | {"due": DUE}], "has_more": False}
+    under_way = {"items": [CASE | {"number": "OH-10", "due": DUE}], "has_more": False}
     own = overview(waiting=WAITING[:1], under_way=under_way, offers=OFFERS[:1])
     _, gateway = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": own})
     page = gateway.get("/?lang=en").text
@@ -180,7 +180,7 @@ def test_my_applications_are_in_three_parts() -> None:
     done = CASE | {"number": "OH-9", "status": "closed", "decision": "approved"}
     states = {
         "waiting": WAITING[:1],
-        "under_way": {"items": [open_case, CASE | {"due": DUE}], "has_more": True},
+        "under_way": {"items": [open_case, CASE | {"number": "OH-10", "due": DUE}], "has_more": True},
         "done": {
             "items": [
                 done | {"result": {"form": "certificate", "valid_until": "2027-12-01"}},
@@ -258,3 +258,30 @@ def test_home_page_stays_within_its_size_budget() -> None:
     assert len(gzip.compress(page.encode())) + sum(sizes.values()) < 60_000, sizes
     sent = gateway.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
     assert sent.headers["content-encoding"] == "gzip"
+
+
+def test_a_case_is_listed_once_and_is_peach_only_if_an_office_waits() -> None:
+    states = {
+        "waiting": [*WAITING, WAITING[2] | {"number": "OH-1"}, WAITING[3] | {"number": "OH-6"}],
+        "under_way": {"items": [CASE | {"number": "OH-3", "due": DUE}], "has_more": False},
+        "done": {"items": [CASE | {"number": f"OH-{n}", "result": None} for n in (4, 6, 7)], "has_more": False},
+    }
+    page = signed_in({"cases.list_by_state": states})[1].get("/cases").text
+    titles = re.compile(r'class="govuk-link" href="/cases/OH-(\d)"')
+    assert titles.findall(page) == list("1234567")
+    [peach] = re.findall(r"oh-waiting.*?</section>", page, re.DOTALL)
+    assert titles.findall(peach) == list("123")
+
+
+def test_home_page_shows_the_newest_results_and_links_to_the_others() -> None:
+    ready = [WAITING[3] | {"number": f"OH-{n}", "on": f"2026-12-0{n}"} for n in (1, 2, 3)]
+    page = signed_in({"cases.get_overview": overview(waiting=ready)})[1].get("/").text
+    assert re.findall(r'href="/cases/OH-(\d)/result"', page) == ["3", "2"]
+    assert 'href="/cases#ready"' in page
+
+
+def test_the_whole_list_begins_with_the_themes_and_a_search_does_not() -> None:
+    gateway = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE, "cases.list_items": EMPTY | {"total": 40}}))
+    assert "/?theme=registration" in gateway.get("/?q=").text
+    assert "/?theme=registration" not in gateway.get("/?q=card").raise_for_status().text
+    assert gateway.get("/", params={"theme": "x" * 65}).status_code == 422

@@ -147,3 +147,24 @@ def test_who_holds_one_is_led_to_it_or_to_its_renewal(may_renew, shown) -> None:
     held = {"number": NUMBER, "case": "OH-1", "valid_until": "2027-11-24", "may_renew": may_renew}
     _, gateway = signed_in({"cases.get_start": start(hindrance("held", certificate=held))})
     assert shown in gateway.get("/items/residence-permit/apply", headers=EN).text
+
+
+@pytest.mark.parametrize("path", [f"/certificates/{NUMBER}", "/cases/OH-1/result"])
+def test_a_certificate_opens_with_its_code_and_then_says_what_it_states(path) -> None:
+    address = RESULT["fields"][0] | {"name": "address", "value": "12 Main Street"}
+    found = CERTIFICATE | {"fields": [address]}
+    _, gateway = signed_in({"cases.get_certificate": found, "cases.get_result": found})
+    card, _, below = gateway.get(path, headers=EN).text.partition("</article>")
+    assert ("oh-qr__svg" in card, "oh-qr__svg" in below) == (True, False)
+    assert ("12 Main Street" in card, "12 Main Street" in below) == (False, True)
+    assert f'href="/certificates/{NUMBER}/changed"' in below
+
+
+def test_something_has_changed_leads_to_a_service_or_else_to_a_message() -> None:
+    rpc, gateway = signed_in({"cases.get_certificate": CERTIFICATE})
+    path = f"/certificates/{NUMBER}/changed"
+    assert gateway.get(path).headers["location"].startswith("/messages/new?case=OH-1&text=")
+    rpc.answers["cases.get_certificate"] = CERTIFICATE | {"amendments": [{"code": "new-address", "name": NAME}]}
+    page = gateway.get(path).text
+    assert 'href="/items/new-address"' in page
+    assert 'href="/messages/new?case=OH-1&amp;text=' in page
