@@ -19,39 +19,45 @@ ICONS: Final = (
     "certificate",
     "chart-bar",
     "chevron-right",
+    "circle-check",
     "clock",
     "coin-yuan",
+    "confetti",
+    "devices",
     "download",
+    "edit",
     "eye",
+    "file-text",
     "folders",
     "forms",
     "grip-vertical",
+    "heart-handshake",
     "help-circle",
     "home",
     "list-check",
+    "lock",
     "mail",
     "map-pin",
     "message",
+    "messages",
     "phone",
     "photo",
     "plug",
     "qrcode",
     "rss",
+    "scan",
     "search",
     "send",
     "speakerphone",
     "star",
     "trash",
     "upload",
+    "user",
     "user-check",
+    "user-x",
     "users",
 )
-"""The icons for actions. They come from the npm package `@tabler/icons`."""
-CITIZEN_ICONS: Final = (
-    *("chart-bar", "circle-check", "confetti", "edit", "file-text", "heart-handshake", "home", "messages", "scan"),
-    *("speakerphone", "user", "lock", "devices", "user-x"),
-)
-"""The icons of the citizens' tabs, shortcuts, menus and good wishes."""
+"""The icons for actions, links and good wishes. They come from the npm package `@tabler/icons`."""
 THEME_ICONS: Final = {
     "child": "baby-carriage",
     "moving": "home-move",
@@ -112,7 +118,7 @@ def draw(modules: Path, build: Path) -> None:
 
 
 def _sprite(nodes: dict[str, list[tuple[str, dict[str, str]]]]) -> str:
-    names = sorted({*ICONS, *CITIZEN_ICONS, *THEME_ICONS.values()})
+    names = sorted({*ICONS, *THEME_ICONS.values()})
     return f"{_SVG}>{''.join(_symbol(name, nodes[name]) for name in names)}</svg>"
 
 

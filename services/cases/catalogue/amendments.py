@@ -1,6 +1,6 @@
 """Finds the services that change what a certificate states.
 
-No city's list links them to the service that issues it, but their names do: 食品经营许可变更 belongs to 食品经营许可核发.
+No list links them to the service that issues it, but their names do: 食品经营许可变更 belongs to 食品经营许可核发.
 """
 
 from __future__ import annotations

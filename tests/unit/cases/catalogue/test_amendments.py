@@ -14,7 +14,11 @@ def item(code: str, name: str, **changes: str) -> ServiceItem:
 
 @pytest.mark.parametrize(
     ("issues", "amends"),
-    [("个体工商户设立登记", "个体工商户变更登记"), ("居住证申领", "居住证换领"), ("食品经营许可核发", "食品经营许可变更")],
+    [
+        ("个体工商户设立登记", "个体工商户变更登记"),
+        ("居住证申领", "居住证换领"),
+        ("食品经营许可核发", "食品经营许可变更"),
+    ],
 )
 def test_only_the_issuers_own_service_for_the_same_subject_is_found(issues: str, amends: str) -> None:
     issuer = item("issuer", issues)

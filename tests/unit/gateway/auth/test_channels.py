@@ -329,7 +329,7 @@ def test_the_citizen_rates_on_their_own_phone_by_a_screen_that_ends_by_itself() 
     assert "oh-qr__svg" in page.text
     # the page names neither the clerk nor the person whom they serve
     assert "张*" not in page.text
-    assert "oh-navigation" not in page.text
+    assert "oh-account" not in page.text
     assert page.headers["refresh"].endswith("url=/rate/over")
     assert "oh-qr__svg" not in client.get("/rate/over").text
     rpc.answers["cases.get_case"] = CASE

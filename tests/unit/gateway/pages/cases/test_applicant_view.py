@@ -102,7 +102,7 @@ def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: s
         "result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": []},
         "actions": [],
     }
-    _, gateway = signed_in({"cases.get_case_file": file, "rating.get_rating": None})
+    _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": []}})
     unfolded = re.sub(r"(?s)<details.*?</details>", "", gateway.get("/cases/OH-1?lang=zh-Hans").text)
     assert len(re.findall("批准|办好", unfolded)) == 1
     assert unfolded.count('class="govuk-button" href="/cases/OH-1/result"') == 1

@@ -253,7 +253,7 @@ def test_home_page_stays_within_its_size_budget() -> None:
     )
     page = gateway.get("/").text
     fetched = set(re.findall(r'(?:src|<link rel="(?:stylesheet|icon)" href|<use href)="(/[^"#]+)', page))
-    assert len(fetched) > len(LIFE_EVENTS)
+    assert {"icons.svg", "onehall.css", "place.svg", "typed.js"} <= {Path(url).name for url in fetched}
     sizes = {url: len(gzip.compress(gateway.get(url).content)) for url in fetched}
     assert len(gzip.compress(page.encode())) + sum(sizes.values()) < 60_000, sizes
     sent = gateway.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
