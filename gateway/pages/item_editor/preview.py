@@ -30,10 +30,10 @@ _MAX_FIELDS: Final = 2000
 _PHOTO: Final = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 5 7"><path d="M0 0h5v7H0z" fill="#ddd"/></svg>'
 _REWRITES: Final = (
     (r'(<a\b[^<>]*?) href="(?!#|\./)[^"]*"', r"\1"),
-    (r' (?:action|formaction|enctype)="[^"]*"', ""),
+    (r' (?:action|formaction|enctype)="(?!#)[^"]*"', ""),
     (r' method="post"', r'\g<0> enctype="multipart/form-data"'),
     (r' type="file"', r"\g<0> disabled"),
-    (r'<script [^<>]*src="(?![^"]*/(?:conditions|answers|older-browsers)\.js")[^<>]*></script>', ""),
+    (r'<script [^<>]*src="(?![^"]*/(?:conditions|numbers|answers|older-browsers)\.js")[^<>]*></script>', ""),
 )
 """None of these can match in a text, where quotes and angle brackets are escaped."""
 
@@ -102,7 +102,8 @@ async def _show_form(page: Page, shown: _PreviewPage, code: str, item: dict[str,
         title=form.sections[0].title if len(form.sections) == 1 else page.translate("preview.form"),
         chosen=hidden,
         first="preview",
+        sent_to=f"#{row}" if (_FROM_ROW, row) in hidden else "#content",
         draft={"id": "", "revision": 0, "updated_at": None},
         start={"hindrances": ()},
-        **dict.fromkeys(("is_gone", "error_text", "step", "sent_to", "url", "own_url"), ""),
+        **dict.fromkeys(("is_gone", "error_text", "step", "url", "own_url"), ""),
     )

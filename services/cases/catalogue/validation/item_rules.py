@@ -26,7 +26,6 @@ from services.cases.catalogue.result_fields import (
     granted_in,
     is_free_entry,
     schema_of_granted,
-    stated_in,
 )
 from services.cases.catalogue.validation import (
     fetched_documents,
@@ -170,7 +169,7 @@ def _errors_of_result(description: dict[str, Any]) -> Iterator[tuple[str, Locali
     if photo is not None and not accepted.get(photo, {""}) <= set(PICTURES):
         yield "$.result.photo", localize("result-photo", document=photo)
     for name in description.get("result", {}).get("replaces_by", ()):
-        if name not in stated_in(description):
+        if name not in stated:
             yield "$.result.replaces_by", localize("evidence-field", field=name)
 
 

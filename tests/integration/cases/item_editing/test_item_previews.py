@@ -45,8 +45,8 @@ def test_the_previews_show_the_draft_lead_nowhere_and_store_nothing(cases_databa
     assert "&lt;b&gt;摆摊&lt;/b&gt; action=&#34;x&#34;" in service
     assert all(each in form for each in ("参加经营的家庭成员姓名", "conditions.js"))
     assert all(each in officer for each in ("刘建国", "经营者身份证件"))
-    assert all(each in result for each in ("营业执照（样张）", "统一社会信用代码 92511602MA6B12345X", "image/png"))
-    assert re.findall(r'<a [^>]*href="[^.#][^"]*|action="[^"]*|drafts\.js|<b>摆摊', "".join(pages)) == []
+    assert all(each in result for each in ("营业执照（样张）", "统一社会信用代码 92100000MA0000000A", "image/png"))
+    assert re.findall(r'<a [^>]*href="[^.#][^"]*|action="(?!#)[^"]*|drafts\.js|<b>摆摊', "".join(pages)) == []
     assert "没有提交或保存" in draft.client.post(draft.url + "officer", data={"action": "accept"}, headers=HEADERS).text
     assert everything_in(cases_database) == before
 
@@ -60,7 +60,7 @@ def test_rows_sums_and_checks_can_be_tried_out(cases_database):
     for amount in ("120", "30.5"):
         (row,) = PageForm(page, "application").buttons["_add_row"]
         page = draft.post(draft.post(page, _add_row=row), **{f"{row}-amount": amount})
-    assert "150.5" in page
+    assert all(each in page for each in ("150.5", "numbers.js"))
     assert "没有提交或保存" in draft.post(page, id_number="11010519491231002X")
 
 

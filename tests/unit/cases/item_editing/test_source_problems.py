@@ -47,6 +47,12 @@ def test_a_missing_key_is_named_and_a_warning_does_not_block():
     assert (slow["keys"], slow["is_warning"]) == (["promised_days"], True)
 
 
+def test_a_question_that_a_certificate_states_may_be_without_its_title_for_a_moment():
+    source = lift(yaml_loader.shipped().get("residence-permit").description)
+    del source["asks"]["本人"]["full_name"]["title"]
+    assert in_chinese(problems_of(source)) == {("asks", "本人", "full_name", "title"): "请填写这一项"}
+
+
 def test_what_was_valid_before_hides_no_later_error():
     found = [
         problems_of(DOG | {"asks": {"犬": {"q1": {"title": "犬名", "max": most}}}}) for most in (1, True, 1.0, 1.0)
