@@ -48,7 +48,7 @@ class OfficeObjects:
         return {"bulletin": _last_segment(page), "file": file, "post": str(uuid.uuid4())}
 
     def item_review(self) -> Parameters:
-        return self.item_forms()
+        return self.item_forms() | {"view": "form"}
 
     def item_forms(self) -> Parameters:
         return {"code": "elderly-card"}

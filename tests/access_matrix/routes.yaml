@@ -343,6 +343,8 @@ routes:
   GET /bulletins/{bulletin}: {names: bulletin, may: ""}
   GET /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
   HEAD /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
+  GET /department/items/{code}/preview/{view}: {names: item-review, may: supervisor}
+  POST /department/items/{code}/preview/{view}: {names: item-review, may: supervisor}
   GET /department/items/{code}/review: {names: item-review}
   POST /department/items/{code}/review: {names: item-review, sends: {do: x}}
   GET /department/items/{code}/versions: {names: item-review, may: supervisor}

@@ -46,7 +46,7 @@ class PageForm(HTMLParser):
         self.fields: dict[str, list[str]] = {}
         self.buttons: dict[str, list[str]] = {}
         self._select = self._textarea = ""
-        self.feed(html.partition(f'<form id="{form_id}"')[2].partition("</form>")[0])
+        self.feed(html.partition(f' id="{form_id}"')[2].partition("</form>")[0])
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         given = dict(attrs)
