@@ -45,6 +45,7 @@ from gateway.web import form_recovery
 from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
+from gateway.web.sidebar import work_links
 
 log = logging.getLogger(__name__)
 
@@ -97,8 +98,8 @@ def error_response(
     if not wants_page(request):
         return problems.respond(problem, catalogue_for(request), headers, **extensions)
     switch_account_url = _switch_account_url(page)
-    # the page does not name the visitor: that takes an RPC, and this RPC may be what has failed
-    page = page or Page(request, None)
+    # the page does not ask who the visitor is: that takes an RPC, and this RPC may be what has failed
+    page = page or _known_staff_page(request) or Page(request, None)
     return page.render(
         "shared/problem.html",
         status=problem.status,
@@ -163,6 +164,12 @@ async def _page_of_visitor(request: Request) -> Page | None:
             return Page(request, None)
     page: Page = request.state.page
     return page
+
+
+def _known_staff_page(request: Request) -> Page | None:
+    """Return the request's `Page` if its visitor is known to be staff, so that an error leaves them in their frame."""
+    page: Page | None = getattr(request.state, "page", None)
+    return page if page and page.channel.is_own_device and work_links(page) else None
 
 
 def _form_url(request: Request) -> str:

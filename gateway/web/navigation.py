@@ -43,6 +43,7 @@ _WORK: Final = (
     ({"operator"}, Link("platform", "/operator/texts", "texts.title", "send")),
     ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),
     ({"auditor"}, Link("platform", "/auditor/", "auditor.title", "eye")),
+    ({"auditor"}, Link("platform", "/auditor/ratings", "marks.title", "star")),
 )
 """The work pages of staff, each with the roles that it is for. After signing in, staff see the first page for their
 roles. Somebody who is both officer and clerk begins with the worklist, because its cases have time limits."""

@@ -25,14 +25,12 @@ START_PAGES = {
     "clerk": "/hall/",
     "operator": "/operator/staff",
     "auditor": "/auditor/",
-    "citizen": "/",
 }
-ENTRIES = ".oh-navigation li a"
 
 
 def navigation_of(response: httpx2.Response) -> dict[str, bool]:
     """Map each link of a page's navigation to whether it is marked as the current page."""
-    navigation = response.text.partition(" oh-navigation")[2].partition("</ul>")[0]
+    navigation = response.text.partition("oh-sidebar")[2].partition("</nav>")[0]
     links = re.findall(r'<a [^>]*href="([^"]+)"([^>]*)>', navigation)
     return {path: 'aria-current="page"' in rest for path, rest in links}
 
@@ -76,6 +74,8 @@ def test_two_clicks_lead_to_work_and_one_more_to_each_page_of_the_navigation(bas
         assert response.url.path == START_PAGES[username]
         paths = list(navigation_of(response))
         assert START_PAGES[username] in paths
+        assert paths.pop() == "/"
+        assert f'href="{START_PAGES[username]}"' in client.get("/").text, "the citizens' pages lead back"
         for path in paths:
             response = client.get(path)
             # the page is neither refused, nor does it ask for a password
@@ -95,6 +95,6 @@ def test_a_clerk_who_is_also_an_officer_switches_between_roles_with_one_click(
     with visiting(browser, base, language, scripts=scripts) as page:
         begin(page, clerk_and_officer)
         expect(page).to_have_url(f"{base}/work")
-        for key, path in (("navigation.counter", "/hall/"), ("navigation.own", "/"), ("work.title", "/work")):
-            follow(page.locator(ENTRIES).get_by_text(translate(key), exact=True))
+        for key, path in (("navigation.counter", "/hall/"), ("navigation.own", "/"), ("workplace.title", "/work")):
+            follow(page.get_by_role("link", name=translate(key), exact=True))
             expect(page).to_have_url(base + path)

@@ -32,7 +32,7 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
         expect(citizen.locator("#evidence .govuk-tag")).to_have_text(translate("evidence-status.asked"))
 
         source.goto("/work")
-        follow(source.get_by_role("link", name=translate("evidence.requests-title")))
+        follow(source.get_by_role("link", name=translate("workplace.evidence")))
         follow(source.get_by_role("link", name=number))
         require_for_everybody(source, "en")
         press(source, "evidence.answer-send")

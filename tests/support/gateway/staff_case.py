@@ -25,3 +25,10 @@ def staff(role: str = "officer", file: dict[str, Any] | None = None, **answers: 
     client = make_gateway_client(rpc)
     client.cookies.set("onehall_web", "w-1")
     return rpc, client
+
+
+def with_worklist(rows: list[Any], **more: Any) -> tuple[FakeRpc, GatewayClient]:
+    colleagues = [{"subject": "erin", "name": "Erin"}]
+    rpc, client = staff(list_work={"items": rows, "next": None, "colleagues": colleagues} | more)
+    rpc.answers["rating.get_work_counts"] = {"message": 7, "rectification": 0}
+    return rpc, client

@@ -1,0 +1,48 @@
+"""The worklist has two orders, and says what was decided last."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from gateway.i18n import CATALOGUES
+from gateway.rpc.calls import InternalError
+from tests.support.gateway.fakes import CASE
+from tests.support.gateway.staff_case import ENGLISH, SENT_TO, with_worklist
+
+
+def sorted_by(html: str) -> list[str]:
+    return re.findall(r"aria-sort=[^>]*><a [^>]*>([^<]+)", html)
+
+
+def test_the_chosen_order_lasts_through_pages_cases_and_assignments() -> None:
+    rpc, gateway = with_worklist([CASE], next="abc")
+    assert sorted_by(gateway.get("/work?sort=unknown", headers=ENGLISH).text) == ["Time left"]
+    page = gateway.get("/work?shown=mine&sort=filed", headers=ENGLISH).text
+    assert sorted_by(page) == ["Filed"]
+    assert [call[6:] for call in rpc.of("cases.list_work")] == [(), ("filed",)]
+    assert 'href="/work?shown=mine&amp;sort=filed&amp;cursor=abc"' in page
+    assert 'href="/cases/OH-1?shown=mine&amp;sort=filed"' in page
+    rpc.answers["cases.assign_cases"] = {"given": {"erin": 1}, "left": [], "next": None}
+    response = gateway.post("/work/assignments", data={"to": "erin", "all": "1", "sort": "filed"})
+    assert rpc.of("cases.assign_cases")[0][2]["sort"] == "filed"
+    assert "sort=filed" in response.headers["location"]
+
+
+def test_a_service_of_the_previous_release_gives_the_usual_order() -> None:
+    def list_work(*args: Any) -> dict[str, Any]:
+        if "filed" in args:
+            raise InternalError("nameko.exceptions.IncorrectSignature")
+        return {"items": [CASE], "next": None}
+
+    rpc, gateway = with_worklist([])
+    rpc.answers["cases.list_work"] = list_work
+    assert sorted_by(gateway.get("/work?sort=filed", headers=ENGLISH).text) == ["Time left"]
+
+
+def test_after_the_last_decision_the_worklist_says_what_was_decided() -> None:
+    rpc, gateway = with_worklist([])
+    rpc.answers["cases.take_next_work"] = None
+    url = gateway.post(SENT_TO, data={"_version": "1", "next": "accept"}).headers["location"]
+    accepted = CATALOGUES["en"].office_word("event", "case.accepted")
+    assert re.search(f'role="status">{accepted}: <a [^>]*href="/cases/OH-1"', gateway.get(url, headers=ENGLISH).text)
