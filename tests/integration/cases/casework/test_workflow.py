@@ -693,6 +693,24 @@ def test_a_sick_colleagues_cases_are_shared_evenly_and_each_assignee_is_notified
     assert workload(work, supervisor, takers[0]) == [(2, 1)]
 
 
+def test_the_worklist_can_have_the_newest_open_case_first(work, office):
+    supervisor, officer, colleague = office[:3]
+    oldest, closed, middle, newest = numbers = [work.submit() for _ in range(4)]
+    for number in numbers:
+        work.act(number, officer, "claim")
+    work.act(closed, work.citizen, "withdraw")
+    with work.database.transaction() as session:
+        tx = transaction(session, officer, NOW)
+        first = worklist.list_work(tx, "mine", None, 2, None, sort="filed")
+        rest = worklist.list_work(tx, "mine", first["next"], 2, None, sort="filed")
+        with pytest.raises(InvalidInput):
+            worklist.list_work(tx, "mine", None, 2, None, sort="name")
+    assert [case["number"] for case in first["items"] + rest["items"]] == [newest, middle, oldest]
+    from_second_page = {"assigned": officer.subject, "sort": "filed", "cursor": first["next"]}
+    assign(work, supervisor, [colleague.subject], None, from_second_page)
+    assert [case["number"] for case in listed(work, supervisor, assigned=colleague.subject)["items"]] == [oldest]
+
+
 @pytest.mark.parametrize("to", [[], "x", ["nobody"], [FOREIGNER.subject], ["x"] * 21])
 def test_cases_are_shared_among_officers_of_the_department_only(work, office, to):
     listed(work, FOREIGNER)

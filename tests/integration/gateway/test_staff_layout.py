@@ -1,5 +1,6 @@
 """What staff see in the windows that offices have. Layout needs a browser, but no services: they are fakes here."""
 
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
@@ -33,10 +34,12 @@ def showing(browser, gateway, url, width, height):  # noqa: F811
     def respond(route):
         request = route.request
         headers = {name: value for name, value in request.headers.items() if name in ("accept", "content-type")}
-        response = gateway.request(request.method, request.url, content=request.post_data_buffer, headers=headers)
+        # the gateway needs an event loop, and Playwright has this thread's
+        sent = {"content": request.post_data_buffer, "headers": headers}
+        response = thread.submit(gateway.request, request.method, request.url, **sent).result()
         route.fulfill(status=response.status_code, content_type=response.headers["content-type"], body=response.content)
 
-    with visiting(browser, BASE) as page:
+    with ThreadPoolExecutor(1) as thread, visiting(browser, BASE) as page:
         page.route("**/*", respond)
         page.set_viewport_size({"width": width, "height": height})
         page.goto(url)
