@@ -83,7 +83,7 @@ GROUPS: Final = (
         "cases",
         _OFFICER,
         (
-            _at_work("calls", search="person-cases.search"),
+            _at_work("calls"),
             _at_work(
                 "wrong-decision",
                 done="work.shown-done",

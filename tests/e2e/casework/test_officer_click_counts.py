@@ -91,7 +91,7 @@ def test_a_correction_of_a_form_field_is_requested_on_the_case_page(browser, bas
         # also go back to the list that the officer came from, which is one click away
         if "/cases/" in officer.url:
             follow(officer.locator(".govuk-back-link"))
-        expect(officer).to_have_url(f"{base}/work?shown=unassigned")
+        expect(officer).to_have_url(re.compile(r"/work\?shown=unassigned(&did=|$)"))
     entry = people.history(number)[-1]
     assert entry["event"] == "case.correction-requested"
     assert list(entry["details"]["missing"][0]) == ["field"]

@@ -77,4 +77,4 @@ def test_twenty_cases_of_the_worklist_fit_a_laptop(browser, language):  # noqa: 
     _, gateway = with_worklist([row | {"assigned": "colleague", "assigned_name": "欧阳建国"}] * 21)
     with showing(browser, gateway, f"/work?lang={language}", 1366, 768) as page:
         expect(page.locator(".oh-work__row").nth(19)).to_be_in_viewport(ratio=1)
-        require_for_everybody(page)
+        require_for_everybody(page, language)
