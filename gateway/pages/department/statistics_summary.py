@@ -20,10 +20,11 @@ class KeyFigure(NamedTuple):
 
 
 class ChartMonth(NamedTuple):
-    """`bars` has the count and the height (0 to 1) for `filed` and for `decided`."""
+    """`counts` are those of `filed` and `decided`, and `largest` is the largest count of all months."""
 
     month: str
-    bars: dict[str, tuple[int, float]]
+    counts: dict[str, int]
+    largest: int
 
 
 def key_figures(statistics: Mapping[str, Any], *, is_partial: bool) -> list[KeyFigure]:
@@ -47,11 +48,7 @@ def chart(months: Sequence[Mapping[str, Any]]) -> list[ChartMonth]:
     """Return the bars of all months, or nothing if no case was filed or decided."""
     counts = {row["month"]: _counts(row) for row in months}
     largest = max(count for each in counts.values() for count in each.values())
-    return [
-        ChartMonth(month, {name: (count, count / largest) for name, count in each.items()})
-        for month, each in counts.items()
-        if largest
-    ]
+    return [ChartMonth(month, each, largest) for month, each in counts.items() if largest]
 
 
 def _counts(row: Mapping[str, Any]) -> dict[str, int]:
