@@ -75,6 +75,16 @@ RESULT_DOCUMENT: Final = "_result"
 """The document code of a file that an office will issue with an approval. No item's document can have this code."""
 RESULT_TYPES: Final = (PDF, OFD, *PICTURES, DOCX, XLSX)
 
+ANSWER_PHOTO: Final = "_answer"
+"""The document code of a photo for the answer to a question, until the answer is sent."""
+ANSWER_PHOTO_RULES: Final = {
+    "code": ANSWER_PHOTO,
+    "accept": PICTURES,
+    "files": 3,
+    "required": False,
+    "source": "applicant",
+}
+
 PRINTABLE: Final = (
     *("doc", "docx", "dot", "docm", "wps", "wpt", "xls", "xlsx", "xlsm", "et", "ppt", "pptx", "pps", "ppsx", "dps"),
     *("odt", "ods", "odp", "rtf", "txt", "htm", "html", "mht", "mhtml", "pages", "numbers", "key", "ofd", "caj"),

@@ -566,6 +566,8 @@ class Case(TypedDict):
     """the current step of the item's procedure"""
     step_ends_from: NotRequired[str | None]
     """the first day on which a step with `min_days` may end"""
+    question: NotRequired[str | None]
+    """`asked` while a question to the applicant is open, `answered` until staff next work on the case"""
     awaits_applicant: NotRequired[bool]
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None
@@ -593,6 +595,9 @@ class Case(TypedDict):
     `colleague`"""
     assigned_name: NotRequired[str | None]
     """the name of the colleague or the system, for staff of the same department, if it is known"""
+    finding: NotRequired[dict[str, Any] | None]
+    """for staff, in the list of a monthly finding: `step_name`, `days`, `officer` (as `assigned`) and
+    `officer_name`"""
     named: NotRequired[str | None]
     """whom or what the application is about, such as the name of the child: parents apply for each of their
     children. Lists of staff and their API clients name nobody"""
@@ -788,6 +793,53 @@ class File(TypedDict):
     or `supply`). Only the applicant sees such a file, and can delete it"""
     created_at: str
     expires_at: str | None
+
+
+class QuestionEntry(TypedDict):
+    """A question (`question.asked`) or an answer (`question.answered`). Its text is `note`."""
+
+    sequence: int
+    """if you act for the applicant, numbers are missing: entries about ratings are personal"""
+    at: str
+    event: str
+    channel: str
+    actor: str
+    note: str | None
+    details: NotRequired[dict[str, Any] | None]
+    hall: NotRequired[str | None]
+    """the hall at whose counter it was"""
+    actor_name: NotRequired[str | None]
+    """for staff: the name of the colleague in their department"""
+    asked_by_name: NotRequired[str | None]
+    """for staff: the colleague who asked for this, if it needed two officers"""
+    program_name: NotRequired[str | None]
+    """for staff: the department's own system, if the colleague did this there"""
+    photos: list[File]
+
+
+class QuestionThread(TypedDict):
+    items: list[QuestionEntry]
+    unsent_photos: list[File]
+    """for the applicant: the photos that the next answer will have"""
+
+
+class ApplicantQuestion(TypedDict):
+    text: str
+    official: NotRequired[Official | None]
+    """for a department's own system (scope `cases:work`), which has to send it: the official who has done this
+    there. The system may then do what an officer may, on the cases that are assigned to it. For any other
+    case the answer is 403"""
+
+
+class ApplicantAnswer(TypedDict):
+    text: NotRequired[str | None]
+    """may be left out if the applicant has uploaded a photo"""
+    question: NotRequired[int | None]
+    """the `sequence` of the last question that you have read: 412 if there is a newer one"""
+    official: NotRequired[Official | None]
+    """for a department's own system (scope `cases:work`), which has to send it: the official who has done this
+    there. The system may then do what an officer may, on the cases that are assigned to it. For any other
+    case the answer is 403"""
 
 
 class StepRecord(TypedDict):
@@ -1089,8 +1141,8 @@ class EventFilter(TypedDict):
     case.overdue, case.escalated, case.rated, case.rating-changed, case.result-revoked,
     case.evidence-requested, case.evidence-answered, case.evidence-overdue, case.evidence-used,
     case.form-corrected, case.declared, case.declaration-checked, case.declaration-overdue,
-    evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused,
-    case.rectification-opened, case.rectification-verified, case.rectification-answered,
+    evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused, question.asked,
+    question.answered, case.rectification-opened, case.rectification-verified, case.rectification-answered,
     case.rectification-settled, case.rectification-appealed, case.rectification-disputed,
     case.rectification-returned, case.rectification-closed"""
     departments: NotRequired[list[str]]
@@ -1391,6 +1443,27 @@ class Api(Caller):
         applicant never sees it."""
         return self.request(
             "POST", f"/cases/{_part(number)}/notes", body, headers={"idempotency-key": idempotency_key or str(uuid4())}
+        )
+
+    def list_case_questions(self, number: str, *, purpose: str | None = None) -> QuestionThread:
+        """Read the questions to the applicant and the answers, the oldest first."""
+        return self.request("GET", f"/cases/{_part(number)}/questions", query={"purpose": purpose})
+
+    def ask_applicant(self, number: str, body: ApplicantQuestion, *, idempotency_key: str | None = None) -> None:
+        """For staff, and the department's own system that has the case: ask the applicant a question, at most ten in
+        a case. It stops no clock and is no correction, so it cannot demand documents."""
+        return self.request(
+            "POST",
+            f"/cases/{_part(number)}/questions",
+            body,
+            headers={"idempotency-key": idempotency_key or str(uuid4())},
+        )
+
+    def answer_case_question(self, number: str, body: ApplicantAnswer, *, idempotency_key: str | None = None) -> None:
+        """Answer the open questions. Staff, and the department's own system that has the case, enter an answer that
+        was given by phone. The response is 409 if no question is open."""
+        return self.request(
+            "POST", f"/cases/{_part(number)}/answer", body, headers={"idempotency-key": idempotency_key or str(uuid4())}
         )
 
     def list_step_records(self, number: str, *, purpose: str | None = None) -> StepRecords:

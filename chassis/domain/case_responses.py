@@ -52,6 +52,7 @@ class CaseView(TypedDict):
     papers: str | None
     appointment_on: str | None
     awaits_applicant: NotRequired[bool]
+    question: NotRequired[str]
     step_ends_from: NotRequired[str]
     # whom the case is about
     named: NotRequired[str | None]
@@ -264,6 +265,19 @@ class StaffFields(TypedDict):
     call: NotRequired[CallView | None]
 
 
+class QuestionEntry(HistoryEntry):
+    photos: list[AttachmentView]
+
+
+class QuestionThread(TypedDict):
+    """The questions to a case's applicant and the answers, the oldest first."""
+
+    items: list[QuestionEntry]
+    unsent_photos: list[AttachmentView]
+    may_ask: bool
+    may_answer: bool
+
+
 class CaseFile(StaffFields):
     """Everything that a page about a case shows: the response of `get_case_file`."""
 
@@ -278,6 +292,7 @@ class CaseFile(StaffFields):
     contacts: dict[str, Any]
     evidence: list[dict[str, Any]]
     steps: NotRequired[StepsView]
+    questions: NotRequired[QuestionThread]
     opinions: NotRequired[list[dict[str, Any]]]
     moves_files: NotRequired[bool]
     undoable: NotRequired[int]

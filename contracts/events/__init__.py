@@ -20,6 +20,7 @@ from contracts.events.accounts import (
     SecurityChanged,
     SignedIn,
 )
+from contracts.events.applicant_questions import QuestionAnswered, QuestionAsked
 from contracts.events.base import Event, ItemEvent
 from contracts.events.cases import (
     CaseAccepted,
@@ -215,6 +216,8 @@ EVENTS: tuple[type[Event], ...] = (
     WorkEscalating,
     WorkGiven,
     WorkShared,
+    QuestionAsked,
+    QuestionAnswered,
     OpinionWanted,
     OpinionGiven,
     OpinionMissed,
@@ -393,6 +396,8 @@ __all__ = [
     "OpinionMissed",
     "OpinionViewed",
     "OpinionWanted",
+    "QuestionAnswered",
+    "QuestionAsked",
     "RaterAnswered",
     "RaterAsked",
     "RaterEvent",

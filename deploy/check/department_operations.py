@@ -43,6 +43,7 @@ OTHERS: Final = frozenset(
             "download_sealed_result",
         ),
         *("upload_result_file", "remove_result_file", "download_result_file"),
+        *("list_case_questions", "ask_applicant", "answer_case_question"),
         *("list_step_records", "save_step_record", "upload_step_file"),
         *("list_evidence", "list_requests", "get_request", "answer"),
     }
@@ -59,7 +60,7 @@ NAMES: Final = {
 The operations' own names are clear only within the module of the API where they are defined.
 """
 
-WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note"})
+WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note", "ask_applicant", "answer_case_question"})
 """Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
 an earlier release knows no keys for other operations, and would do them twice."""
 

@@ -4,7 +4,7 @@ authentication, is directly in this folder."""
 from gateway.api.account import access_log, inbox, mandates
 from gateway.api.bulletins import bulletins
 from gateway.api.cases import cases, notification_status, progress
-from gateway.api.casework import notes, second_officer_confirmation, step_records
+from gateway.api.casework import applicant_questions, notes, second_officer_confirmation, step_records
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
 from gateway.api.documents import declarations, documents, evidence, resumable_uploads
@@ -24,6 +24,7 @@ ROUTERS = tuple(
         service_items,
         cases,
         notes,
+        applicant_questions,
         step_records,
         progress,
         joint_cases,

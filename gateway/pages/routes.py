@@ -44,6 +44,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.casework import (
     applicant_calls,
+    applicant_questions,
     appointments,
     case_actions,
     consultations,
@@ -126,7 +127,7 @@ from gateway.web import download_fallback
 ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages, each with the path prefix of its routes."""
 
-OF_CASES = (detail, case_actions, corrections, move_or_delete_file, step_page)
+OF_CASES = (detail, case_actions, corrections, move_or_delete_file, step_page, applicant_questions)
 FILING = (begin, quick_filing, task_list, autosave, questions, documents, review)
 
 

@@ -29,7 +29,7 @@ class Confirmation:
     that the form can be shown again with it.
 
     If there is a `reason`, it is shown as other people will read it, and `readers` says who they are. `before` says
-    what has to happen first.
+    what has to happen first. `instead` is the name and the text of a button for a milder action.
     """
 
     title: str
@@ -43,6 +43,7 @@ class Confirmation:
     readers: str = ""
     reason: str = ""
     before: str = ""
+    instead: tuple[str, str] | None = None
 
 
 def render_confirmation(page: Page, question: Confirmation) -> Response:

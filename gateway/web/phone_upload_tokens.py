@@ -19,8 +19,8 @@ from gateway.web.qr_codes import inline_svg
 if TYPE_CHECKING:
     from gateway.web.page import Page
 
-_TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint"}
-"""The targets to which pictures can belong (draft, case or joint case). Each has the name by which `cases` knows it."""
+_TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint", "answer": "answer"}
+"""The targets to which pictures can belong. Each has the name by which `cases` knows it."""
 _MAX_NAMED: Final = 8
 """The most documents that the ticket of a draft names. With more, its QR code would be too dense to scan."""
 

@@ -13,6 +13,7 @@ from chassis.domain.case_responses import (
     DocumentsView,
     History,
     HistoryEntry,
+    QuestionThread,
     StaffFields,
     StepRecordList,
     StepsView,
@@ -23,6 +24,7 @@ from contracts.doubts import find_doubts
 from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from services.cases import access_log, store
 from services.cases.applicant_contact.queries import call_view
+from services.cases.applicant_questions.queries import thread_of
 from services.cases.attachments import result_file
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_visible
@@ -130,6 +132,13 @@ def get_step_records(tx: Transaction, number: str, purpose: str | None = None) -
     return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached)}
 
 
+def get_questions(tx: Transaction, number: str, purpose: str | None = None) -> QuestionThread:
+    """Return the questions to the applicant and the answers. The access is logged as one to the history."""
+    case = _require_visible(tx, number).case
+    files = [each for each in attachments.list_of_case(tx.session, tx.ciphers.files, number) if is_visible(tx, each)]
+    return thread_of(tx.actor, case, get_history(tx, number, purpose)["items"], files)
+
+
 def get_version(tx: Transaction, number: str) -> int:
     """Return the sequence of the last entry in the history that the actor may read.
 
@@ -196,6 +205,7 @@ def file_of(
         "crossing": cross_region_view(case, history, tx.places),
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
+        "questions": thread_of(tx.actor, case, history, files),
         "steps": _steps(tx, case, item.procedure, attached),
         **_for_staff(tx, found, item, actions, names, language),
     }

@@ -22,6 +22,7 @@ from contracts.readiness import CatalogueReadiness
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints
+from services.cases.applicant_questions import commands as applicant_questions
 from services.cases.application_payload import Application
 from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
@@ -451,6 +452,9 @@ class CasesService(
 
     add_note = rpc_in_transaction(notes.add_note)
     list_notes = rpc_in_transaction(queries.list_notes)
+    get_questions = rpc_in_transaction(queries.get_questions)
+    ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
+    answer_question = rpc_in_transaction(applicant_questions.answer_question)
     get_step_records = rpc_in_transaction(queries.get_step_records)
     save_step_record = rpc_in_transaction(save_step_record)
     save_own_name = rpc_in_transaction(assignable_officers.save_own_name)

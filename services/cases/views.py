@@ -46,6 +46,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
     }
     if case.awaits_applicant:
         view["awaits_applicant"] = True
+    if case.question:
+        view["question"] = case.question
     if case.step_ends_from and case.status in OPEN:
         view["step_ends_from"] = case.step_ends_from.isoformat()
     return view

@@ -89,6 +89,10 @@ routes:
   POST /api/v1/cases/assignments: {names: case, may: officers officer-elsewhere other-officer, sends: {to: [x]}}
   GET /api/v1/cases/{number}/notes: {names: case, may: clerks officers}
   POST /api/v1/cases/{number}/notes: {names: case, may: clerks officers system, sends: {text: ""}}
+  GET /api/v1/cases/{number}/questions: {names: case}
+  POST /api/v1/cases/{number}/questions: {names: case, may: clerk officers system, sends: {text: ""}}
+  POST /api/v1/cases/{number}/answer: {names: case, may: applicant clerks officers system, sends: {text: ""}}
+  POST /api/v1/cases/{number}/answer/photos: {names: case, may: applicant, sends: {file: scan.txt}}
   GET /api/v1/cases/{number}/steps: {names: case}
   PUT /api/v1/cases/{number}/steps/{step}/record: {names: case, may: applicant clerk officers system, sends: {form: {}}}
   POST /api/v1/cases/{number}/steps/{step}/files: {names: case, may: applicant clerk officers system, sends: {file: scan.txt}}
@@ -202,6 +206,7 @@ routes:
   POST /cases/{number}/actions: {names: case, sends: {action: x}, tells: whom-to-ask}
   GET /cases/{number}/steps/{step}: {names: case}
   POST /cases/{number}/steps/{step}: {names: case}
+  POST /cases/{number}/answer: {names: case, may: applicant clerks officers}
   POST /cases/{number}/notes: {names: case, may: clerks officers}
   POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
@@ -387,6 +392,7 @@ leads-back:
   - GET /cases/{number}/actions
   - GET /cases/{number}/declarations
   - GET /cases/{number}/notes
+  - GET /cases/{number}/answer
   - GET /cases/{number}/second-officer
   - GET /cases/{number}/opinions/{opinion}
   - GET /joint/{number}/withdraw

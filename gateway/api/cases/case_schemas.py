@@ -301,6 +301,10 @@ class Case(BaseModel):
     step_ends_from: date | None = Field(
         default=None, description="the first day on which a step with `min_days` may end"
     )
+    question: str | None = Field(
+        default=None,
+        description="`asked` while a question to the applicant is open, `answered` until staff next work on the case",
+    )
     awaits_applicant: bool = Field(
         default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
     )

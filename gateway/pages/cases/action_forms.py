@@ -141,12 +141,12 @@ def is_unsent(file: CaseFile) -> bool:
 def answered_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     """Return the latest request of staff for missing things if the applicant has answered it. Return `None` if they
     have not, or if the case was decided since."""
-    answers = [entry["sequence"] for entry in file["history"] if entry["event"] in _ANSWER_EVENTS]
+    answers = [entry for entry in file["history"] if entry["event"] in _ANSWER_EVENTS]
     request = _last_request(file)
-    if not answers or not request or answers[-1] < request["sequence"] or file["case"]["decision"]:
+    if not answers or not request or answers[-1]["sequence"] < request["sequence"] or file["case"]["decision"]:
         return None
     named = [_thing(each, file["item"], translate) for each in _things_in(request)]
-    return {"at": request["at"], "things": named, "note": request.get("note")}
+    return {"at": request["at"], "things": named, "note": request.get("note"), "reply": answers[-1]["note"]}
 
 
 def forms_of(file: CaseFile, translate: Catalogue, posted: FormData) -> list[ActionForm]:

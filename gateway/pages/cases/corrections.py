@@ -17,8 +17,9 @@ from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFou
 from contracts.questions import flatten
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
-from gateway.pages.cases.detail import documents_context, show_page
+from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
+from gateway.pages.cases.question_thread import REPLY
 from gateway.pages.documents import evidence
 from gateway.pages.documents.attachments import (
     are_refused,
@@ -34,10 +35,11 @@ from gateway.pages.documents.unsent_answers import with_answers
 from gateway.pages.forms.rows import page_of_row, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.forms.whole_form import passed_on, posted_over
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/cases")
 
@@ -70,22 +72,26 @@ async def correct_case(page: ThisPage, number: str) -> Response:
     file = await page.call(cases.get_case_file, number)
     form, seen = corrected_form(page, file, posted), action_forms.seen_in(posted)
     if are_refused(page):
-        return await correction_page(page, file, form, 422, seen=seen)
+        return await correction_page(page, file, form, 422, posted=posted)
     if row := pressed_row(posted, file["item"]) or pressed_row(posted, file["item"], FROM_ROW):
         return _row_page(page, file, form, posted, row) or await _show_again(page, file, posted)
     if more := form.newly_asked(posted):
-        return await correction_page(page, file, more, seen=seen)
+        return await correction_page(page, file, more, posted=posted)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
-        return await correction_page(page, file, with_warnings, 422, seen=seen)
+        return await correction_page(page, file, with_warnings, 422, posted=posted)
     details = {"seen": seen} if page.channel is VISIT_CHANNEL else None
     account = await account_of(page.rpc, page.actor)
-    args = (form.content, details, evidence.version_in(posted))
+    args = (text_in(posted, REPLY) or None, form.content, details, evidence.version_in(posted))
     try:
-        await page.call(cases.act_on_case, number, _answer_action(file) or "correct", None, *args, account=account)
+        await page.call(cases.act_on_case, number, _answer_action(file) or "correct", *args, account=account)
     except InvalidInput as error:
+        if error.faults[0]["pointer"] == "/note":
+            message = describe_error(error.faults[0], page.translate)
+            form = replace(form, other_faults=(message,))
+            return await correction_page(page, file, form, 422, at={REPLY: message}, posted=posted)
         at, others = split_document_errors(error.faults, with_answers(file, form.content)[0]["item"], page)
         form = form.with_errors(others, document_names(file["item"], page.translate))
-        return await correction_page(page, file, form, 422, at=at, seen=seen)
+        return await correction_page(page, file, form, 422, at=at, posted=posted)
     except (ActionNotAllowed, CaseChanged):
         file = await page.call(cases.get_case_file, number)
         return await _show_changed(page, file, form, posted)
@@ -187,20 +193,20 @@ async def _show_again(page: Page, file: CaseFile, posted: FormData) -> Response:
     """Show the page of the correction with the answers that were on it."""
     form = corrected_form(page, file, posted)
     if _answer_action(file) is None:
-        return await show_over(page, file, form)
-    return await correction_page(page, file, form, seen=action_forms.seen_in(posted))
+        return await show_over(page, file, form, posted)
+    return await correction_page(page, file, form, posted=posted)
 
 
 async def _show_changed(page: Page, file: CaseFile, form: FilledForm, posted: FormData) -> Response:
     """Say why a correction was not sent, and show everything that was typed. Staff have asked for something else since
     the page was opened, or somebody has corrected the form."""
     if _answer_action(file) is None:
-        return await show_over(page, file, form)
+        return await show_over(page, file, form, posted)
     version = (evidence.version_in(posted) or [file["case"]["sequence"]])[0]
     with_conflicts = replace(
         form.with_conflicts(_corrected_since(file, form, version)), other_faults=(page.translate("correct.changed"),)
     )
-    return await correction_page(page, file, with_conflicts, 412, seen=action_forms.seen_in(posted))
+    return await correction_page(page, file, with_conflicts, 412, posted=posted)
 
 
 def _corrected_since(file: CaseFile, form: FilledForm, version: int) -> list[DraftConflict]:
@@ -216,10 +222,12 @@ def _corrected_since(file: CaseFile, form: FilledForm, version: int) -> list[Dra
     ]
 
 
-async def show_over(page: Page, file: CaseFile, form: FilledForm) -> Response:
+async def show_over(page: Page, file: CaseFile, form: FilledForm, posted: FormData) -> Response:
     """Say that staff no longer wait for a correction, and show the answers that were typed for it."""
     new, saved = (flatten(file["item"], answers)[1] for answers in (form.content, file["case"]["form"]))
     number, typed = file["case"]["number"], replace(form, content=new).changed_from(saved)
+    if reply := text_in(posted, REPLY):
+        typed = [*typed, (page.translate("ask.your-answer"), reply)]
     if not typed or page.channel is KIOSK_CHANNEL:
         return await show_page(page, number, 409, page.translate("correct.over"))
     return edit_conflicts.show_unsaved(
@@ -234,13 +242,12 @@ async def correction_page(
     status: int = 200,
     *,
     at: Mapping[str, str] = MappingProxyType({}),
-    seen: Collection[str] = (),
+    posted: FormData = NOTHING_POSTED,
 ) -> Response:
     """Respond with the page of a correction. It has both the form and the documents, since staff may have asked for
     changes in either.
 
-    `at` has the errors of documents by their codes. `seen` are the documents that a clerk has ticked because they have
-    them on paper.
+    `at` has the errors of documents by their codes, and that of the reply.
     """
     earlier = await earlier_files(page, {"number": file["case"]["number"]}, file["documents"])
     corrected, added = with_answers(file, form.content)
@@ -261,6 +268,8 @@ async def correction_page(
         missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),
         papers_named=[*named, *sorted(added)],
-        seen_at_counter=seen if page.channel is VISIT_CHANNEL else None,
+        reply=text_in(posted, REPLY),
+        reply_error=at.get(REPLY, ""),
+        seen_at_counter=action_forms.seen_in(posted) if page.channel is VISIT_CHANNEL else None,
         **context,
     )

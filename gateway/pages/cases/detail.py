@@ -20,6 +20,7 @@ from gateway.pages.cases import (
     applicant_view,
     approval_fields,
     progress_by_code,
+    question_thread,
     staff_view,
     step_records,
 )
@@ -92,6 +93,8 @@ async def show_page(
         "faults": errors,
         "was_granted": in_words((file["result"] or {}).get("granted", ()), page.translate),
         "step_rules": file.get("steps", {}),
+        "thread": question_thread.described(file, page, posted),
+        "may_ask": "questions" in file and file["questions"]["may_ask"],
         "is_replaced": is_replaced(file),
         "evidence": evidence.described(file, page),
         **await _rating(page, file),

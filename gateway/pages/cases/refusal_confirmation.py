@@ -28,6 +28,7 @@ EVENTS: Final = {
     "resume": "case.resumed",
     "request_correction": "case.correction-requested",
     "ask_for_photo": "case.photo-requested",
+    "ask_applicant": "question.asked",
     "approve": "case.approved",
     "accept_and_approve": "case.approved",
     "refuse": "case.refused",

@@ -42,6 +42,8 @@ def _page_of(each: dict[str, Any]) -> str:
             return f"/cases/{each['number']}/correct"
         case "step":
             return f"/cases/{each['number']}#next"
+        case "question":
+            return f"/cases/{each['number']}#questions"
         case "evidence":
             return f"/cases/{each['number']}#evidence"
         case "fetch":

@@ -64,6 +64,8 @@ def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
 
 def _state(page: Page, case: CaseRow) -> str:
     t, notes = page.translate, []
+    if question := case.get("question"):
+        notes.append(t("ask.new-answer" if question == "answered" else "ask.awaited"))
     if lacking := case.get("lacking"):
         notes.append(t("work.lacking", papers=lacking))
     if ends_from := case.get("step_ends_from"):

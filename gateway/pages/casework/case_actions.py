@@ -31,6 +31,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
+from gateway.pages.casework.applicant_questions import ASK, is_bare_correction, warn_of_correction
 from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.problems import describe_error
@@ -106,6 +107,8 @@ async def act_on_case(page: ThisPage, number: str) -> Response:
         )
         if error or not is_confirmed(posted):
             return await _ask_before_refusing(page, number, action, posted, error)
+    if is_bare_correction(posted, action):
+        return warn_of_correction(page, number, posted)
     return await _act(page, number, action, posted)
 
 
@@ -120,7 +123,7 @@ async def _remove_result_file(page: Page, number: str, posted: FormData) -> Resp
 def _action_in(posted: FormData) -> str:
     """Return the name of the action that was chosen. There are two kinds of buttons for it: those named `action` lead
     back to the case, and those named `next` to the next case."""
-    return text_in(posted, NEXT) or text_in(posted, "action")
+    return ASK if ASK in posted else text_in(posted, NEXT) or text_in(posted, "action")
 
 
 async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str) -> Response:
@@ -181,13 +184,16 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
         return await _ask_whether_seen(page, number, action, posted)
     if action in refusal_confirmation.REASONED:
         return await _ask_before_refusing(page, number, action, posted, describe_error(error.faults[0], page.translate))
-    at = "note" if error.faults[0]["pointer"] in ("/note", "/action") else "actions"
+    at = "note" if error.faults[0]["pointer"] in ("/note", "/action") or action == ASK else "actions"
     return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
 
 
 async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> None:
     if action == missing_certificate_photo.ASK:
         await page.call(cases.ask_for_photo, number)
+        return
+    if action == ASK:
+        await page.call(cases.ask_applicant, number, note)
         return
     details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
     await page.call(cases.act_on_case, number, action, note or None, None, details, version)
@@ -251,6 +257,8 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
 def _note_error(page: Page, error: InvalidInput, action: str = "") -> str:
     field_error = error.faults[0]
     if field_error["rule"] == "required":
+        if action == ASK:
+            return page.translate("ask.question-needed")
         if action == "request_correction":
             return page.translate("staff-case.nothing-asked")
         return page.translate("case.note-needed" if field_error["pointer"] == "/note" else "case.choice-needed")

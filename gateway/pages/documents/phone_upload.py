@@ -17,7 +17,7 @@ from starlette.responses import JSONResponse, Response
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded
-from contracts.files import PICTURES
+from contracts.files import ANSWER_PHOTO, PICTURES
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
@@ -35,6 +35,7 @@ TICKET: Final = "ticket"
 _READ: Final[dict[str, Callable[[Any, str], Mapping[str, Any]]]] = {
     "draft": cases.get_draft,
     "number": cases.get_case_file,
+    "answer": cases.get_case_file,
     "joint": cases.get_joint_case,
 }
 
@@ -50,6 +51,11 @@ async def show_page(page: ThisPage) -> Response:
 async def show_documents(page: ThisPage) -> Response:
     ticket = await _ticket_of(page)
     return await _documents_fragment(page, ticket, await _actor_of(page, ticket))
+
+
+@router.post(f"/papers/{ANSWER_PHOTO}")
+async def take_answer_photo(page: ThisPage) -> Response:
+    return await take_picture(page, ANSWER_PHOTO)
 
 
 @router.post("/papers/{document:code}")
@@ -114,6 +120,9 @@ async def _documents_fragment(
     ]
     # the correction at the kiosk may have rows or a situation that the case does not have yet
     asked = found["documents"]["asked"]
+    if kind == "answer":
+        asked = (await page.rpc.by(actor).call(cases.list_documents, ticket.target))["asked"]
+        names[ANSWER_PHOTO] = page.translate("ask.photo")
     added = views_of(found.get("uploads_by_rule", []), sorted(set(codes) - {each["code"] for each in asked}))
     names |= document_names({"documents": item.get("document_rules", ())}, page.translate)
     documents = [

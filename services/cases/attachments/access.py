@@ -50,6 +50,7 @@ class UploadTarget:
     is_result: bool = False
     step_document: str | None = None
     is_by_office: bool = False
+    is_answer_photo: bool = False
 
 
 def require_target(tx: Transaction, target: object) -> UploadTarget:
@@ -57,7 +58,7 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Raise `NotFound` unless the draft or case
     belongs to the actor or to the person for whom they act. `{"result": number}` is the result file of a case.
-    `{"number": number, "step": code}` is a step of a case.
+    `{"number": number, "step": code}` is a step of a case, and `{"answer": number}` the answer to its open question.
     """
     match target:
         case {"draft": draft, **others} if not others:
@@ -66,6 +67,8 @@ def require_target(tx: Transaction, target: object) -> UploadTarget:
             return _case(tx, number)
         case {"joint": number, **others} if not others:
             return _joint(tx, number)
+        case {"answer": str(number), **others} if not others:
+            return _answer(tx, number)
         case {"result": number, **others} if not others:
             case = result_file.lock_to_change(tx, number)
             return UploadTarget(
@@ -83,6 +86,15 @@ def _step(tx: Transaction, number: str, code: str) -> UploadTarget:
     is_applicants = tx.actor.subject == case.applicant or roles.has_filed(tx.actor, case)
     upload_target = UploadTarget(tx.actor.subject, case.item, case.item_version, number=number)
     return replace(upload_target, step_document=step_files.document_for(case, code), is_by_office=not is_applicants)
+
+
+def _answer(tx: Transaction, number: str) -> UploadTarget:
+    case = case_store.load_case(tx.session, number) if is_case_number(number) else None
+    if case is None or states.CITIZEN not in roles.roles_of(tx.actor, case):
+        raise NotFound("case", number[:64])
+    if case.question != states.ASKED:
+        raise ActionNotAllowed("attach", case.status)
+    return UploadTarget(case.applicant, case.item, case.item_version, number=number, is_answer_photo=True)
 
 
 def _draft(tx: Transaction, draft: object) -> UploadTarget:
@@ -195,7 +207,7 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
 def is_visible(tx: Transaction, attachment: Attachment) -> bool:
     """Return whether a reader who may see the case also sees this file. Until the applicant has submitted an answer,
     nobody else sees its files."""
-    return attachment.answers is None or attachment.applicant == tx.actor.subject
+    return not attachment.is_unsent or attachment.applicant == tx.actor.subject
 
 
 def _is_covered(tx: Transaction, attachment: Attachment) -> bool:

@@ -30,6 +30,7 @@ from services.cases.attachments.access import (
     require,
     require_mine,
     require_resumable,
+    require_target,
 )
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import attachment_view, to_check_view
@@ -116,6 +117,8 @@ def _admit(tx: Transaction, attachment: Attachment) -> None:
         result_file.remove_pending(tx, attachment.number or "")
     elif attachment.is_of_step:
         step_files.require_changeable(tx, attachment)
+    elif attachment.is_answer_photo:
+        require_target(tx, {"answer": attachment.number})
 
 
 def save_checked(tx: Transaction, attachment_id: str, outcome: dict[str, Any]) -> AttachmentView:
@@ -149,7 +152,7 @@ def delete_attachment(tx: Transaction, attachment_id: str) -> None:
         # the answer may be submitted at this moment: after it, the file is no longer the applicant's own
         case_store.lock_case(tx.session, attachment.number)
         attachment = require(tx, attachment_id)
-    if attachment.number is not None and attachment.answers is None and attachment.status in domain.HANDED_IN:
+    if attachment.number is not None and not attachment.is_unsent and attachment.status in domain.HANDED_IN:
         raise ActionNotAllowed("remove", attachment.status)
     store.abandon(tx.session, attachment.id)
 
@@ -309,6 +312,8 @@ def list_existing(tx: Transaction, upload_target: UploadTarget) -> list[Attachme
 def require_document(tx: Transaction, upload_target: UploadTarget, code: object) -> Document:
     if upload_target.is_result:
         return domain.RESULT_RULES
+    if upload_target.is_answer_photo:
+        return domain.ANSWER_RULES
     if upload_target.step_document:
         return domain.rules_of_step(upload_target.step_document)
     item = tx.item(upload_target.item, upload_target.item_version)
@@ -355,6 +360,8 @@ def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, 
 def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]) -> dict[str, Document]:
     if attachment.is_result:
         return {attachment.document: domain.RESULT_RULES}
+    if attachment.is_answer_photo:
+        return {attachment.document: domain.ANSWER_RULES}
     if attachment.is_of_step:
         return {attachment.document: domain.rules_of_step(attachment.document)}
     if attachment.joint is not None:

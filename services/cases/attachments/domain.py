@@ -14,7 +14,17 @@ from typing import Any, Final
 
 from contracts import typed
 from contracts.errors import Fault, InvalidInput
-from contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, MAX_SENT, RESULT_DOCUMENT, RESULT_TYPES
+from contracts.files import (
+    ANSWER_PHOTO,
+    ANSWER_PHOTO_RULES,
+    DEFAULT_TYPES,
+    FORM_TYPES,
+    LEGACY_TYPES,
+    MAX_BYTES,
+    MAX_SENT,
+    RESULT_DOCUMENT,
+    RESULT_TYPES,
+)
 from contracts.questions import ROW_ID
 
 UPLOADING: Final = "uploading"
@@ -114,6 +124,15 @@ class Attachment:
         return self.document.startswith(STEP_PREFIX)
 
     @property
+    def is_answer_photo(self) -> bool:
+        return self.document.startswith(ANSWER_PHOTO)
+
+    @property
+    def is_unsent(self) -> bool:
+        """Whether the file belongs to a correction or an answer that the applicant has not submitted yet."""
+        return self.answers is not None or self.document == ANSWER_PHOTO
+
+    @property
     def extension(self) -> str:
         return self.name.rpartition(".")[2].lower() if "." in self.name else ""
 
@@ -157,6 +176,7 @@ class Document:
 RESULT_RULES: Final = Document.of(
     {"code": RESULT_DOCUMENT, "accept": RESULT_TYPES, "required": False, "source": DEPARTMENT}
 )
+ANSWER_RULES: Final = Document.of(ANSWER_PHOTO_RULES)
 
 
 def rules_of_step(code: str) -> Document:
@@ -242,8 +262,9 @@ def require_quota(document: Document, existing: Iterable[Attachment], length: in
     counted = [each for each in existing if each.status in COUNTED and not each.is_result]
     if sum(each.document == document.code for each in counted) >= document.max_files:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
-    # the application and the steps have a quota each, so that neither can use up the other's
-    counted = [each for each in counted if each.is_of_step == document.code.startswith(STEP_PREFIX)]
+    # the application, the steps and the answers to questions have a quota each, so that none can use up another's
+    kind = document.code.startswith(STEP_PREFIX), document is ANSWER_RULES
+    counted = [each for each in counted if (each.is_of_step, each.is_answer_photo) == kind]
     if len(counted) >= (limit := _max_files([document.code, *(each.document for each in counted)])):
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": limit}])
     # large pictures are made smaller after their upload, so no file counts with more than the largest size that is

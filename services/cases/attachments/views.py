@@ -23,7 +23,7 @@ def attachment_view(attachment: Attachment) -> AttachmentView:
         "media_type": attachment.media_type,
         "sha256": attachment.sha256,
         "channel": attachment.channel,
-        "is_submitted": attachment.number is not None and attachment.answers is None,
+        "is_submitted": attachment.number is not None and not attachment.is_unsent,
         "created_at": time_view(attachment.created_at),
         "expires_at": time_view(attachment.expires_at) if attachment.status == domain.UPLOADING else None,
     }

@@ -8,6 +8,7 @@ from typing import Any
 from chassis.domain.case_responses import DocumentsView
 from contracts import access as access_terms
 from contracts.errors import NotFound
+from contracts.files import ANSWER_PHOTO_RULES
 from contracts.questions import situations
 from services.cases import access_log
 from services.cases import store as cases
@@ -52,6 +53,9 @@ def list_documents(
             item, files, *declared_and_demanded, seen, fetched_codes, is_identified=case.is_identified
         )
     upload_target = access.require_target(tx, target)
+    if upload_target.is_answer_photo:
+        files = attachments.list_of_case(tx.session, tx.ciphers.files, target["answer"])
+        return documents_view({"documents": [ANSWER_PHOTO_RULES]}, files)
     if upload_target.joint is not None:
         access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.CASE)
         parts = joint_parts.load_parts(tx.session, upload_target.joint)

@@ -335,6 +335,7 @@ CREATE TABLE cases (
     step_sequence integer,
     step_ends_from date,
     barred_officer text,
+    question text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1188,7 +1189,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0095');
+INSERT INTO alembic_version VALUES ('0096');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

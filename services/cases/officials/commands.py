@@ -13,6 +13,7 @@ from chassis.domain.case_responses import CaseView
 from contracts import access
 from contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
 from services.cases import access_log, commands, store
+from services.cases.applicant_questions import commands as questions
 from services.cases.attachments import access as attachment_access
 from services.cases.attachments import commands as attachments
 from services.cases.attachments import store as attachment_store
@@ -80,6 +81,24 @@ def save_step_record_for_official(
     official_tx = in_name_of(tx, official)
     case = step_records.save(official_tx, number, step, form, revision)
     access_log.log_official_access(official_tx, case.applicant, number)
+
+
+def ask_for_official(tx: Transaction, official: object, number: str, text: object, key: str | None) -> None:
+    official_tx = in_name_of(tx, official)
+    questions.ask_applicant(official_tx, number, text, key)
+    _log_access(official_tx, number)
+
+
+def answer_for_official(
+    tx: Transaction, official: object, number: str, text: object, question: int | None, key: str | None
+) -> None:
+    official_tx = in_name_of(tx, official)
+    questions.answer_question(official_tx, number, text, question, key)
+    _log_access(official_tx, number)
+
+
+def _log_access(tx: Transaction, number: str) -> None:
+    access_log.log_official_access(tx, require_case(store.load_case(tx.session, number), number).applicant, number)
 
 
 def revoke_result_for_official(

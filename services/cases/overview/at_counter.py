@@ -30,10 +30,12 @@ PRINT: Final = "print"
 """The next step if the result can only be downloaded: the clerk prints it."""
 PHOTO: Final = "photo"
 """The next step if the photo is missing that the certificate shows: the clerk takes it."""
+ANSWER: Final = "answer"
+"""The next step if an office has asked the person a question."""
 WAIT: Final = "wait"
 GO_ON: Final = "draft"
 
-_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, PHOTO, ACCEPT, GO_ON, WAIT)
+_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, GO_ON, WAIT)
 
 MAX_UNDER_WAY: Final = 20
 
@@ -87,6 +89,9 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
             if item.procedure.step(case.step, case.status).takes_files:
                 step["step_with_files"] = case.step
             yield _entry(tx, case, WAIT) | step | {"due": due_view(case)}
+            continue
+        if case.status not in states.AWAITING:
+            yield _entry(tx, case, ANSWER)
             continue
         correction_requests = requests_in(requests.get(case.number, ()))
         named = correction_requests[-1].named if correction_requests else ()

@@ -15,6 +15,8 @@ CORRECT: Final = "correct"
 """An office has requested something that is missing or wrong, and the case waits for it."""
 SUPPLY: Final = "supply"
 """The case was accepted provisionally, and a document has to follow."""
+QUESTION: Final = "question"
+"""Staff have asked a question. The case goes on meanwhile."""
 EVIDENCE: Final = "evidence"
 """A document was fetched, and the person has to check it before the office may see it."""
 FETCH: Final = "fetch"
@@ -24,7 +26,7 @@ RENEW: Final = "renew"
 DRAFT: Final = "draft"
 """A form was begun and not submitted."""
 
-_RANKS: Final = ((CORRECT, SUPPLY), (EVIDENCE,), (FETCH,), (RENEW, DRAFT))
+_RANKS: Final = ((CORRECT, SUPPLY, QUESTION), (EVIDENCE,), (FETCH,), (RENEW, DRAFT))
 """The order of things that wait for a person: first what an office waits for, then what is ready, and last what expires
 by itself."""
 KINDS: Final = tuple(kind for kinds in _RANKS for kind in kinds)

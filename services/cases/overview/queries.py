@@ -142,6 +142,9 @@ def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
             about = {"number": case.number, "named": named, "missing": [step], "step": step}
             yield _entry(domain.CORRECT, tx.catalogue, case.item, None, **about)
             continue
+        if case.status not in states.AWAITING:
+            yield _entry(domain.QUESTION, tx.catalogue, case.item, None, number=case.number, named=named)
+            continue
         kind = domain.CORRECT if case.status == states.CORRECTION_REQUESTED else domain.SUPPLY
         on = case.answer_by.isoformat() if case.answer_by else None
         missing = missing_names(case, item.description, requests.get(case.number, []))

@@ -18,7 +18,7 @@ from services.cases.beneficiary_name import named
 from services.cases.drafts.store import FILED_AS
 from services.cases.overview.domain import LastApplication
 from services.cases.workflow.case import Case
-from services.cases.workflow.states import AWAITING, AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.workflow.states import ASKED, AWAITING, AWAITS_APPLICANT, ENDED, OPEN
 
 Row = Mapping[str, Any]
 
@@ -34,7 +34,9 @@ def _listed(words: Sequence[str]) -> str:
 
 
 _IS_OPEN: Final = f"status IN ({_listed(OPEN)})"
-_IS_AWAITED: Final = f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT})"
+_IS_AWAITED: Final = (
+    f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT} OR question IS NOT DISTINCT FROM '{ASKED}')"
+)
 # an agent with a mandate only sees the item or the case that the mandate covers
 _MINE: Final = (
     "applicant = :applicant AND (CAST(:item AS text) IS NULL OR item = :item)"

@@ -46,6 +46,8 @@ class Case:
     Only items with `step_rules` use these: `step_sequence` is the entry by which the case came to its step, and
     `step_ends_from` the first day on which that may end. `barred_officer` has done the previous step of staff.
 
+    `question` is `asked` while a question to the applicant is open, and `answered` until staff next work on the case.
+
     `appointment_on` is the day of the site visit, the hearing or the like for which the case is suspended. The history
     has the rest of the appointment.
 
@@ -99,6 +101,7 @@ class Case:
     step_sequence: int | None = None
     step_ends_from: date | None = None
     barred_officer: str | None = None
+    question: str | None = None
 
     @property
     def is_with_system(self) -> bool:

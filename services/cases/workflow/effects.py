@@ -37,7 +37,9 @@ def change_of(context: ActionContext) -> Change:
         moved = replace(moved, appointment_on=None)
     if moved.status in states.ENDED:
         # nobody needs an opinion any more, so who was asked no longer sees the case
-        moved = replace(moved, advisers=None)
+        moved = replace(moved, advisers=None, question=None)
+    if moved.question == states.ANSWERED and action.of_step and context.actor.subject != case.applicant:
+        moved = replace(moved, question=None)
     moved = replace(moved, **deadlines.followed(case, moved, context.procedure, context.calendar, context.at))
     # the event of a transfer names the new department, because the old one has made the transfer and knows about it
     source_case = moved if context.name == "transfer" else case

@@ -60,6 +60,10 @@ AWAITS_APPLICANT: Final = f"(status IN ('{SUBMITTED}', '{ACCEPTED}') AND clock_f
 AWAITING: Final = (CORRECTION_REQUESTED, PROVISIONALLY_ACCEPTED)
 """The statuses in which the applicant has a deadline. When it passes, the case lapses."""
 
+ASKED: Final = "asked"
+ANSWERED: Final = "answered"
+"""The values of `Case.question`."""
+
 # The roles of an actor in a case. The first three and `PARTNER` also appear in the shared history.
 CITIZEN: Final = "citizen"
 CLERK: Final = "clerk"

@@ -42,6 +42,9 @@ OF_CASES: Final = {
     "case.correction-requested": ACTION,
     # without the photo there is no certificate, so everybody is notified, although the case cannot end over it
     "case.photo-requested": ACTION,
+    "question.asked": ACTION,
+    # staff may have entered the answer, so the applicant should see what was saved
+    "question.answered": PROGRESS,
     "case.corrected": PROGRESS,
     # a decision demands action, because a result has to be collected, and the time for an objection begins on the day
     # of this message. So `case.closed`, which follows it, causes no notification. The end of a decision goes the same
@@ -244,6 +247,7 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     "case.correction-requested": ("correction_requested",),
     "case.provisionally-accepted": ("provisionally_accepted",),
     "case.photo-requested": _OPEN,
+    "question.asked": _OPEN,
     "case.evidence-answered": _OPEN,
     "case.evidence-overdue": _OPEN,
     "case.suspended": ("suspended",),
@@ -275,6 +279,7 @@ SUPERSEDED_BY: Mapping[str, tuple[str, ...]] = {
         "case.correction-requested": (),
         "case.provisionally-accepted": (),
         "case.limit-moved": (),
+        "question.asked": ("question.answered",),
         APPOINTMENT_MADE: (APPOINTMENT_MOVED, APPOINTMENT_OFF),
         APPOINTMENT_MOVED: (APPOINTMENT_MADE, APPOINTMENT_OFF),
         APPOINTMENT_OFF: (APPOINTMENT_MADE, APPOINTMENT_MOVED),

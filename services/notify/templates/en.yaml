@@ -105,6 +105,18 @@ events:
 
       Have it taken at a counter, or add it on the page of your application. Your application stays open in the meantime, and you do not have to apply again.
 
+  question.asked:
+    subject: "We have a question for you: {{ item }}"
+    body: |
+      We have a question about your application for "{{ item }}" ({{ number }}).
+
+      Open your application to read and answer it, or answer by phone or at a counter. We keep working on it in the meantime.
+
+  question.answered:
+    subject: "We have your answer: {{ item }}"
+    body: |
+      We have your answer about your application for "{{ item }}" ({{ number }}). You can read it on the page of your application.
+
   case.corrected:
     subject: "We have received your corrections: {{ item }}"
     body: |

@@ -103,6 +103,18 @@ events:
 
       您可以到窗口拍照，也可以在申请页面上传照片。申请不会因此终止，也不用重新申请。
 
+  question.asked:
+    subject: "工作人员有个问题想问您：{{ item }}"
+    body: |
+      关于您“{{ item }}”的申请（申请编号 {{ number }}），工作人员有个问题想问您。
+
+      请打开申请查看并回复，也可以打电话或到窗口回复。申请照常办理。
+
+  question.answered:
+    subject: "已收到您的回复：{{ item }}"
+    body: |
+      已收到您对“{{ item }}”申请（申请编号 {{ number }}）的回复，您可以在申请页面查看。
+
   case.corrected:
     subject: "已收到您补充的内容：{{ item }}"
     body: |

@@ -103,6 +103,18 @@ events:
 
       您可以到窗口拍照，也可以在申請頁面上載相片。申請不會因此終止，也不用重新申請。
 
+  question.asked:
+    subject: "工作人員有個問題想問您：{{ item }}"
+    body: |
+      關於您「{{ item }}」的申請（申請編號 {{ number }}），工作人員有個問題想問您。
+
+      請打開申請查看並回覆，也可以打電話或到窗口回覆。申請照常辦理。
+
+  question.answered:
+    subject: "已收到您的回覆：{{ item }}"
+    body: |
+      已收到您對「{{ item }}」申請（申請編號 {{ number }}）的回覆，您可以在申請頁面查看。
+
   case.corrected:
     subject: "已收到您補充的內容：{{ item }}"
     body: |

@@ -130,6 +130,7 @@ def test_a_standard_text_goes_into_the_note(browser, base, people, scripts):  # 
             expect(note).to_be_focused()
             expect(note).to_have_value(f"Good day.\n{text}")
             officer.keyboard.type(" Thank you.")
+        officer.locator("input[name=missing_field]").first.check()
         decide(officer, "request_correction")
     entry = people.history(number)[-1]
     assert entry["note"] == f"Good day.\n{text}" + (" Thank you." if scripts else "")

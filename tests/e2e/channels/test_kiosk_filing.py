@@ -16,7 +16,7 @@ from tests.support.checks import accessibility
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
 from tests.support.e2e.kiosk_filing import ITEM, draft, paper, scan
-from tests.support.e2e.pages import AS_PAGE, base, browser, follow, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import AS_PAGE, base, browser, follow, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF
 from tests.variants import languages, variants_with_and_without_scripts
 
@@ -242,3 +242,22 @@ def test_the_kiosk_filing_pages_are_accessible(browser, base, draft, granted, la
         phone = scan(browser, base, kiosk, language)
         require_for_everybody(phone, language)
         phone.close()
+
+
+def test_a_question_is_answered_with_a_photo_from_the_phone(browser, base, people, paper):  # noqa: F811
+    number = people.file("citizen2", ITEM).json()["number"]
+    people.act("clerk", number, "accept", seen=["identity", "photo"]).raise_for_status()
+    with visiting(browser, base) as officer:
+        sign_in_unseen(officer, "officer")
+        officer.goto(f"/cases/{number}")
+        officer.locator("#note").fill("2 or 12?")
+        follow(officer.locator("[name=ask_applicant]"))
+        with at_kiosk(browser, base, "citizen2") as kiosk:
+            kiosk.goto(f"/kiosk/cases/{number}")
+            phone = scan(browser, base, kiosk)
+            phone.locator("#camera-_answer").set_input_files(paper)
+            expect(kiosk.locator("#document-_answer img")).to_be_visible()
+            phone.close()
+            follow(kiosk.locator("#answer button"))
+        officer.reload()
+        expect(officer.locator("#questions img")).to_have_count(1)

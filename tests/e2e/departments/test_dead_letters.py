@@ -129,6 +129,7 @@ def test_the_api_counts_the_dead_events_of_a_subscription(api, receive, subscrip
 
 @pytest.mark.slow
 def test_any_event_type_can_be_triggered_and_its_subject_exists(api, run, receive, subscription):
+    api.change_subscription(subscription, {"filter": {"types": list(TYPES)}})
     for kind in TYPES:
         api.trigger_event(subscription, {"type": kind})
     events = receive(len(TYPES))

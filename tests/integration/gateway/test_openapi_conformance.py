@@ -113,6 +113,10 @@ def record_an_inspection(hall: Hall) -> None:
         officer.send("PUT", f"/cases/{number}/steps/inspect/record", json={"form": {"passed": True}})
         officer.ask("POST", f"/cases/{number}/steps/inspect/files", files={"file": ("yard.png", picture("PNG"))})
         officer.get(f"/cases/{number}/steps")
+        officer.send("POST", f"/cases/{number}/questions", json={"text": "2号还是12号？"})
+        hall.citizen.ask("POST", f"/cases/{number}/answer/photos", files={"file": ("door.png", picture("PNG"))})
+        hall.citizen.send("POST", f"/cases/{number}/answer", json={"text": "12号"})
+        officer.get(f"/cases/{number}/questions")
         officer.act(number, "finish_step")
         hall.citizen.act(number, "withdraw")
 

@@ -32,7 +32,7 @@ async def change_answer(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     file = await page.call(cases.get_case_file, number)
     if "correct" not in file["actions"] and "supply" not in file["actions"]:
-        return await show_over(page, file, corrected_form(page, file, posted))
+        return await show_over(page, file, corrected_form(page, file, posted), posted)
     name = text_in(posted, ANSWERED)
     if KEPT in posted and not text_in(posted, name):
         posted = FormData([*posted.multi_items(), *((name, value) for value in posted.getlist(BEFORE))])
@@ -42,7 +42,7 @@ async def change_answer(page: ThisPage, number: str) -> Response:
         return _ask(page, file, form, posted, answered)
     field = field_named(form, text_in(posted, CHANGED)) or next_cell(form, pressed_row(posted, file["item"]) or name)
     if field is None or field.control == "rows":
-        return await correction_page(page, file, form)
+        return await correction_page(page, file, form, posted=posted)
     return _ask(page, file, form, posted, field)
 
 
