@@ -15,7 +15,7 @@ from gateway.pages.item_editor.item_fields import answers, fee_fields, field, op
 _KINDS: Final = "public-service licence benefit confirmation award ruling other"
 _CHANNELS: Final = "hall web app kiosk"
 _CONTACTS: Final = ("place", "hours", "phone", "complaints")
-_INTERNAL: Final = "code online generated service department department_name region level translations lifted"
+_INTERNAL: Final = "code online generated service department department_name region level translations lifted proposed"
 _CONDITIONS: Final = ("age", "months_ago", "holds", "lacks")
 
 

@@ -7,6 +7,7 @@ from typing import Final
 
 from contracts.errors import TextChanged
 from contracts.item_editing import ItemDraft, Source
+from contracts.regions import is_competent
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing import access, limits, queries, store
 from services.cases.item_editing.bundles.proposals import with_proposal
@@ -88,8 +89,14 @@ def _require_revision(draft: Draft, revision: int) -> None:
 
 
 def _require_free_codes(tx: Transaction, draft: Draft, source: Source) -> None:
-    """A region's override can name any code, and must not replace somebody else's item that way."""
+    """Nobody may replace another's item by naming its code in an override, or hide it by taking its official code."""
+    before = split_by_region(draft.source)
     for code, own in split_by_region(source).items():
+        official = str(own.get("official_code", ""))
+        if official in tx.catalogue and official != before.get(code, {}).get("official_code"):
+            holder = tx.catalogue.get(official)
+            if not is_competent(tx.actor, holder.department, holder.region):
+                raise limits.refusal("taken", official)
         if code in tx.catalogue:
             item = tx.catalogue.get(code)
             is_ours = code in draft.base_versions or item.description.get("service") == draft.code

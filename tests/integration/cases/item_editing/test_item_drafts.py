@@ -98,7 +98,7 @@ def test_only_the_last_changes_can_be_undone(parks, monkeypatch):
 @pytest.mark.no_retry
 def test_of_two_who_write_at_once_the_later_is_told(parks):
     # the outer patch outlasts those of the threads, which end in any order
-    with parks.replica._as_this_process(), ThreadPoolExecutor() as pool:
+    with parks.replica.as_this_process(), ThreadPoolExecutor() as pool:
         saves = {
             fee: pool.submit(parks.call, "save_item_draft", parks.code, parks.source | {"fee": fee}, 0)
             for fee in (1, 2)
@@ -179,6 +179,7 @@ def test_a_source_beyond_the_limits_changes_nothing(parks):
         ("identity", {"regions": ["511603"]}),
         ("taken", {"regions": {"511603": {"code": "elderly-card"}}}),
         ("taken", {"region": "511603"}),
+        ("taken", {"official_code": "elderly-card"}),
     ):
         assert rule_of(parks.save, changes) == rule
     assert parks.stored() is None

@@ -48,3 +48,12 @@ def test_a_service_that_fails_a_check_is_named() -> None:
     broken = InvalidInput([{"pointer": "/code", "rule": "known", "value": ["dog"]}])
     _, gateway = signed_in({"cases.list_department_items": FOUND, "cases.set_items_online": broken}, roles=SUPERVISOR)
     assert "The service dog has failed a check" in gateway.post("/department/items?lang=en", data={"open": "*"}).text
+
+
+def test_an_editor_is_led_to_drafts_and_reviews_and_opens_nothing() -> None:
+    row = ROW | {"has_forms": False, "state": "guide"}
+    rows = [row | {"code": f"{each}-1", "draft": each, "draft_code": each} for each in ("draft", "submitted")]
+    _, gateway = signed_in({"cases.list_department_items": FOUND | {"items": rows}}, roles=["officer", "editor"])
+    page = gateway.get("/department/items").text
+    assert re.findall('id="name-.*?/items/(.*?)"', page) == ["draft/service", "submitted/review"]
+    assert not re.search('name="(open|close)"', page)
