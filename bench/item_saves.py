@@ -16,7 +16,13 @@ from onehall.local.platform import Platform
 from tests.support.gateway.item_editing import PageForm
 
 ROUNDS = 100
-_KINDS = ({}, {"kind": "date"}, {"kind": "amount"}, {"kind": "yes-no"}, {"choices": ["甲", "乙", "丙"]})
+_KINDS: tuple[dict[str, object], ...] = (
+    {},
+    {"kind": "date"},
+    {"kind": "amount"},
+    {"kind": "yes-no"},
+    {"choices": ["甲", "乙", "丙"]},
+)
 _SERVICE = {
     "promised_days": 5,
     "statutory_days": 20,
@@ -24,7 +30,7 @@ _SERVICE = {
         f"第{page}页": {f"q{page}{n}": {"title": f"问题{page}{n}", **kind} for n, kind in enumerate(_KINDS)}
         for page in range(6)
     },
-    "documents": {f"d{n}": f"材料{n}" for n in range(5)},
+    "documents": {f"doc-{n}": f"材料{n}" for n in range(5)},
 }
 
 

@@ -104,7 +104,8 @@ def _add_steps(e: Editing, text: str) -> str:
     """New steps come before the decision. Otherwise adding a site visit would make that the step which decides."""
     if not (names := paste.lines_of(text)):
         raise Refused(e.t("item-card.nothing-typed"))
-    *earlier, decision = [*e.get(("steps",), ()), *([{"name": _DECISION}] if _index_of_decision(e) is None else [])]
+    earlier = list(e.get(("steps",), ()))
+    decision = {"name": _DECISION} if _index_of_decision(e) is None else earlier.pop()
     e.put(("steps",), [*earlier, *({"code": e.new_code("step-"), "name": name} for name in names), decision])
     return f"step-{len(earlier)}"
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 from itertools import count
-from typing import Final
+from typing import Any, Final
 
 from gateway.pages.item_editor import conditions, frame, paste, question_fields
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at

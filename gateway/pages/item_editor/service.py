@@ -40,7 +40,7 @@ def cards(e: Editing) -> list[Card]:
         _districts(e),
         _frequent_questions(e),
     ]
-    known = {str(each.path[0]) for card in shown for each in (card, *card.fields) if each.path}
+    known = {str(path[0]) for card in shown for path in (card.path, *(each.path for each in card.fields)) if path}
     shown[0].kept = e.rest((), known.union(*map(str.split, (_INTERNAL, *frame.KEYS_OF_TABS.values()))))
     return shown
 

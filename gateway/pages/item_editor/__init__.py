@@ -1,0 +1,1 @@
+"""The pages on which departments edit, preview and publish their service items."""
