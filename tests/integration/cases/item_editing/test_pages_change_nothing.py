@@ -1,0 +1,16 @@
+"""Every page of the editor can be opened and sent back, and the item keeps its digest."""
+
+import pytest
+
+from services.cases.catalogue import yaml_loader
+from services.cases.catalogue.publishing import digest
+from services.cases.catalogue.source.compiler import compile_item
+from tests.support.cases.city import Replica
+from tests.support.gateway.item_editing import draft_after_sending_back
+
+
+@pytest.mark.parametrize("item", yaml_loader.read_shipped(), ids=lambda item: item["code"])
+def test_a_shipped_item_is_unchanged(cases_database, item):
+    draft = draft_after_sending_back(Replica(cases_database, base_url="http://localhost:8000"), item)
+    assert (draft["status"], draft["problems"]) == ("unchanged", [])
+    assert digest(compile_item(draft["source"], item["code"], online=True)) == digest(item)
