@@ -2,6 +2,7 @@
 
 from typing import Final, TypedDict
 
+MIN_PARTS: Final = 2
 MAX_PARTS: Final = 10
 
 Text = dict[str, str] | str

@@ -50,6 +50,9 @@ class OfficeObjects:
     def item_review(self) -> Parameters:
         return self.item_forms() | {"view": "form"}
 
+    def bundle(self) -> Parameters:
+        return {"code": "birth"}
+
     def item_forms(self) -> Parameters:
         return {"code": "elderly-card"}
 

@@ -58,6 +58,7 @@ objects:
   subscription: officers program system
   place: signed-in
   item-review: officers
+  bundle: officers
   bulletin: office
   letters: officers
   standard-text: office
@@ -361,6 +362,10 @@ routes:
   POST /department/items/{code}/questions: {names: item-forms, sends: {revision: 999999}}
   GET /department/items/{code}/documents: {names: item-forms}
   POST /department/items/{code}/documents: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/parts: {names: item-forms}
+  POST /department/items/{code}/parts: {names: item-forms, sends: {revision: 999999}}
+  GET /department/items/{code}/agreement: {names: bundle}
+  POST /department/items/{code}/agreement: {names: bundle, sends: {do: x}}
   GET /department/items/{code}/procedure: {names: item-forms}
   POST /department/items/{code}/procedure: {names: item-forms, sends: {revision: 999999}}
   GET /department/items/{code}/file: {names: item-forms}

@@ -22,7 +22,7 @@ from gateway.web.page import Page, ThisPage, text_in
 Cards = Callable[[Editing], Sequence[Card]]
 
 KEYS_OF_TABS: Final = {
-    "parts": "parts",
+    "parts": "parts proposed",
     "questions": "asks applicant situations rules form layout example",
     "documents": "documents papers",
     "procedure": "steps usual_steps promised_days statutory_days day_unit fee result",

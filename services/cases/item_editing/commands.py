@@ -10,7 +10,7 @@ from contracts.item_editing import ItemDraft, Source
 from contracts.regions import is_competent
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing import access, limits, queries, store
-from services.cases.item_editing.bundles.proposals import with_proposal
+from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal
 from services.cases.item_editing.store import Draft, as_json
 from services.cases.transaction import Transaction
 from services.cases.validation import require_text
@@ -48,7 +48,7 @@ def undo(tx: Transaction, code: str, revision: int) -> ItemDraft:
     if (earlier := store.pop_history(tx.session, draft.code)) is not None:
         access.require_may_change(tx.actor, draft.source, earlier)
         if as_json(earlier) == as_json(draft.base) and not store.has_history(tx.session, draft.code):
-            store.close(tx.session, draft.code)
+            _close(tx, draft)
         else:
             store_revision(tx, draft, earlier)
     return queries.view(tx, queries.find(tx, draft.code))
@@ -59,7 +59,7 @@ def discard(tx: Transaction, code: str, revision: int) -> None:
     if draft.status != "unchanged":
         _require_revision(draft, revision)
         access.require_may_change(tx.actor, draft.source, draft.base)
-        store.close(tx.session, draft.code)
+        _close(tx, draft)
 
 
 def store_revision(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Draft:
@@ -75,6 +75,12 @@ def store_revision(tx: Transaction, draft: Draft, source: Source, field: str = "
     )
     store.save(tx.session, saved)
     return saved
+
+
+def _close(tx: Transaction, draft: Draft) -> None:
+    if list_waiting(tx, draft.source):
+        raise limits.refusal("awaited", draft.code)
+    store.close(tx.session, draft.code)
 
 
 def _require_not_submitted(draft: Draft) -> None:

@@ -13,6 +13,7 @@ from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.source import checks, files
 from services.cases.catalogue.source.lifting import lift
 from services.cases.item_editing import commands, limits, queries
+from services.cases.item_editing.bundles.proposals import load_parts
 from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
@@ -23,10 +24,10 @@ _MAX_ERRORS: Final = 50
 def upload_source(tx: Transaction, code: str, base64: str, revision: int) -> None:
     """A wrong file is refused with the rule `lines`, whose value lists the file's errors in each language."""
     draft = queries.require_own(tx, code)
-    commands.save_draft(tx, draft.code, _checked(draft, b64decode(base64)), revision)
+    commands.save_draft(tx, draft.code, _checked(tx, draft, b64decode(base64)), revision)
 
 
-def _checked(draft: Draft, content: bytes) -> Source:
+def _checked(tx: Transaction, draft: Draft, content: bytes) -> Source:
     report = checks.Report()
     try:
         file = files.read(Path(f"{draft.code}.yaml"), content)
@@ -36,6 +37,8 @@ def _checked(draft: Draft, content: bytes) -> Source:
         # the limits come first, because they bound how long the check takes
         limits.require_savable(file.content, draft.source)
         report.files.append(file)
+        parts = list(load_parts(tx, file.content).values())
+        report.errors += checks.complete_joint_items([file], parts)
         checks.check_each(report)
     if report.errors:
         lines = {tag: report.describe(report.errors, tag)[:_MAX_ERRORS] for tag in LANGUAGES}

@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
+from contracts.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.joint_form import proposal
@@ -80,13 +81,14 @@ def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Repo
             report.files.append(files.read(path))
         except BrokenCatalogue as broken:
             report.errors += broken.errors
-    errors = list(_complete_joint_items(report.files, published))
+    errors = list(complete_joint_items(report.files, published))
     check_together(report, published)
     report.errors += errors
     return report
 
 
-def _complete_joint_items(read: list[ItemFile], published: Sequence[Description]) -> Iterator[ItemError]:
+def complete_joint_items(read: list[ItemFile], published: Sequence[Description]) -> Iterator[ItemError]:
+    """Add the proposed form to each source that has parts. These are published, or are among the files."""
     joint = [file for file in read if file.is_source and "parts" in file.content and can_compile(file.content)]
     if not joint:
         return
@@ -169,9 +171,8 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     file.items[code] = source
     found = [*map(_with_document_advice, violations), *misplaced]
     report.errors += _as_errors(code, (_with_compiled_index(each, source) for each in found))
-    if unknown := [(index, each) for index, each in enumerate(source.get("parts", ())) if "fields" not in each]:
-        # the proposal has found no such item, or was not made because of the errors above
-        errors = [item_error(code, f"$.parts[{at}].item", "part-unknown", part=each["item"]) for at, each in unknown]
+    if "parts" in source and (errors := list(_errors_of_parts(code, source["parts"]))):
+        # a malformed source gets no proposal, so there these are only a consequence
         raise BrokenCatalogue([] if found else errors)
     report.warnings += _as_errors(code, [*_unsplit_lists(source), *_too_slow_steps(source)])
     if compiler.begins_open(source):
@@ -193,6 +194,15 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
         if removed.isdisjoint(_WORD.findall(error.translations.get("zh-Hans", error.reason))):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
     report.descriptions.append(description | {"code": code})
+
+
+def _errors_of_parts(code: str, parts: list[dict[str, Any]]) -> Iterator[ItemError]:
+    """The proposal has given `fields` to each part that exists."""
+    if len(parts) < MIN_PARTS:
+        yield item_error(code, "$.parts", "too-few", limit=MIN_PARTS)
+    for index, part in enumerate(parts):
+        if "fields" not in part:
+            yield item_error(code, f"$.parts[{index}].item", "part-unknown", part=part["item"])
 
 
 def _with_compiled_index(violation: Violation, source: Source) -> Violation:
