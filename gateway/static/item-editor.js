@@ -49,6 +49,13 @@
     else if (old.matches("input, textarea, select") && old.value !== value) old.value = value;
   };
 
+  const showInPreview = (card) => {
+    const preview = document.getElementById("preview")?.contentDocument;
+    const question = preview?.getElementsByName(card.id.replace("question-", ""))[0];
+    // `scrollIntoView` would scroll this page, too
+    if (question?.offsetParent) preview.defaultView.scrollBy(0, question.getBoundingClientRect().top - 160);
+  };
+
   const redraw = (page, pressed) => {
     const [revision, url] = [form.elements.revision.value, form.getAttribute("action")];
     for (const each of page.querySelectorAll("[name=_seen_at]")) each.remove();
@@ -60,6 +67,7 @@
       history.replaceState(null, "", form.getAttribute("action"));
       const card = document.getElementById(new URLSearchParams(location.search).get("open")?.split(",")[0]);
       card?.scrollIntoView({ block: "nearest" });
+      if (card) showInPreview(card);
       if (pressed?.includes(":")) card?.querySelector("input, select, textarea")?.focus();
     }
     (alert ?? (pressed ? document.getElementById("editor-notice") : null))?.scrollIntoView({ block: "center" });

@@ -122,8 +122,7 @@ def _paste(e: Editing, text: str) -> str:
     for line in lines:
         rest, is_optional = paste.without_note(paste.without_note(line, "必要")[0], "选交|可不交|非必要|选填")
         name, _, hint = rest.partition("\t")
-        # one service's 申请表 is not another's, so a bundle must ask for both
-        code = e.new_code("m-") if material_names.is_form(name) else paste.code_of("m-", name, documents)
+        code = e.new_code("m-")
         given = {"name": name, "hint": " ".join(hint.split()), "optional": is_optional}
         documents[code] = {key: value for key, value in given.items() if value}
     e.put(("documents",), documents)

@@ -84,15 +84,15 @@ def choices_from(previous: dict[str, Any], labels: Sequence[str]) -> dict[str, A
         if label not in codes and similarity >= _MIN_SIMILARITY:
             gone.remove(nearest)
             codes[label] = codes[nearest]
-        code = codes.get(label) or code_of("c", label, previous)
+        code = codes.get(label) or _code_of(label, previous)
         choices[code] = reworded(previous.get(code), label)
     return choices
 
 
-def code_of(prefix: str, name: str, taken: dict[str, Any]) -> str:
-    """Return the code that this name has in every service, so that a bundle asks for it once."""
-    code = prefix + hashlib.sha256(name.encode()).hexdigest()[:12]
-    return new_code(prefix) if code in taken else code
+def _code_of(label: str, taken: dict[str, Any]) -> str:
+    """The code follows from the label, so that a line which is cut and pasted between two saves gets it back."""
+    code = "c" + hashlib.sha256(label.encode()).hexdigest()[:12]
+    return new_code("c") if code in taken else code
 
 
 def _similarity(one: str, other: str) -> float:
