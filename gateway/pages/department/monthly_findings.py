@@ -61,7 +61,6 @@ async def show_findings(
         percent=lambda share: f"{share * 100:.1f} %",
         url_of=lambda of: _url(PAGE, of, department),
         workbook=_url(f"{PAGE}.xlsx", shown, department),
-        section="/work",
     )
 
 

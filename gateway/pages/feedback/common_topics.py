@@ -34,5 +34,5 @@ async def list_topic_texts(
         item_names=await page.items.names_in(found["items"]),
         url=f"/work/said?{query}",
         workbook=f"/work/said.xlsx?{query}",
-        section="/work",
+        section="/work/mend",
     )

@@ -37,9 +37,7 @@ async def list_rectifications(
     names = await page.items.names_in(found["items"])
     # only supervisors can review, so only they get this filter
     filters = FILTERS if page.actor.has_role("supervisor") else FILTERS[:-1]
-    return page.render(
-        "feedback/rectifications.html", found=found, names=names, shown=shown, filters=filters, section="/work"
-    )
+    return page.render("feedback/rectifications.html", found=found, names=names, shown=shown, filters=filters)
 
 
 @router.get("/{rectification:code}")
@@ -75,7 +73,6 @@ async def _page(page: Page, found: dict[str, Any], status: int = 200, error: str
         max_text=MAX_TEXT,
         fault=error,
         note=note,
-        section="/work",
     )
 
 

@@ -38,7 +38,7 @@ def navigation_of(response: httpx2.Response) -> dict[str, bool]:
 def begin(page, username):
     """Sign in with two clicks: the link on the first page, and the button below the password."""
     page.goto("/")
-    follow(page.locator("a[href='/login/start']"))
+    follow(page.locator("header a[href='/login/start']"))
     sign_in(page, username)
 
 

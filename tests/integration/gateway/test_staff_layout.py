@@ -21,6 +21,7 @@ TO_DECIDE = {
     "item": ITEM | {"result": RESULT},
     "case": CASE | {"status": "accepted"},
     "actions": ["approve", "refuse", "request_correction", "suspend"],
+    "decisions": ["accept_and_approve"],
 }
 IS_UNCOVERED = """element => {
     const box = element.getBoundingClientRect();
@@ -56,7 +57,7 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
     with showing(browser, gateway, f"{PAGE}?lang=zh-Hans&text-size={text}", width, height) as page:
         for button in page.locator(".oh-decisions button").all():
             assert button.evaluate(IS_UNCOVERED)
-        follow(page.locator("button[value=approve]"))
+        follow(page.locator(".oh-decisions button").first)
         assert page.locator(".govuk-error-summary").evaluate(IS_UNCOVERED)
         page.locator(".govuk-error-summary a").click()
         for part in ("label", ".govuk-error-message", "input"):

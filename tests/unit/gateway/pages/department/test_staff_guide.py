@@ -64,6 +64,6 @@ def test_guide_shows_the_situations_of_the_users_role() -> None:
 
 def test_staff_find_the_guide_on_their_pages() -> None:
     link = 'href="/help/staff"'
-    assert link in gateway_of("officer").get("/privacy").text
+    assert link in gateway_of("officer").get("/work/person").text
     assert link not in gateway_of().get("/privacy").text
     assert link not in make_gateway_client(FakeRpc()).get("/privacy").text
