@@ -85,11 +85,13 @@ def _part(e: Editing, index: int, code: str, part: BundlePart | None, names: dic
 
 
 def _matches(e: Editing, card: str, path: Path, part: BundlePart) -> Iterator[Card]:
-    for key, entries in (("fields", part["questions"]), ("documents", part["documents"])):
+    for key, entries, title, hint in (
+        ("fields", part["questions"], e.t("bundle.same-fields"), e.t("bundle.same-fields-hint")),
+        ("documents", part["documents"], e.t("bundle.same-documents"), e.t("bundle.same-documents-hint")),
+    ):
         fields = [_match(e, (*path, key, each["code"]), each) for each in entries if each["options"]]
         for start in range(0, len(fields), _FIELDS_PER_CARD):
             some = fields[start : start + _FIELDS_PER_CARD]
-            title, hint = e.t(f"bundle.same-{key}"), e.t(f"bundle.same-{key}-hint")
             yield Card(
                 f"{card}-{key}-{start}", title, (*path, key), some, hint=hint, is_folded=len(fields) > _FIELDS_PER_CARD
             )

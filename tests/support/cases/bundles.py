@@ -2,8 +2,8 @@
 
 import yaml
 
-from services.cases.catalogue.joint_form.proposal import complete
 from services.cases.catalogue.source.compiler import compile_source
+from services.cases.catalogue.source.joint_proposal import complete
 
 _PARTS = """
 shop:

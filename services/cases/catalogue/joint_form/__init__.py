@@ -1,1 +1,1 @@
-"""Proposes the form of a joint item from the forms of its parts (docs/editors/bundles.md)."""
+"""The rules by which the questions and documents of parts become those of a joint item (docs/editors/bundles.md)."""

@@ -21,9 +21,8 @@ from chassis.util import yaml_files
 from contracts.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.joint_form import proposal
 from services.cases.catalogue.model import WITHDRAWN
-from services.cases.catalogue.source import compiler, files
+from services.cases.catalogue.source import compiler, files, joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.files import ItemFile
 from services.cases.catalogue.source.patches import merge_patch
@@ -97,8 +96,8 @@ def complete_joint_items(read: list[ItemFile], published: Sequence[Description])
     broken = {error.item for error in others.errors}
     items = {each["code"]: each for each in (*published, *others.descriptions) if each["code"] not in broken}
     for file in joint:
-        written, file.content = file.content, proposal.complete(file.content, items)
-        yield from proposal.errors_of_choices(written, file.content)
+        written, file.content = file.content, joint_proposal.complete(file.content, items)
+        yield from joint_proposal.errors_of_choices(written, file.content)
 
 
 def can_compile(source: Source) -> bool:

@@ -1,4 +1,4 @@
-"""Compiles the form of a joint item: its own questions, followed by those that `joint_form` has proposed."""
+"""Compiles the form of a joint item: its own questions, followed by those that `joint_proposal` has proposed."""
 
 from __future__ import annotations
 

@@ -49,7 +49,7 @@ properties:
     propertyNames: {not: {enum: [code, official_code, version, online, service, department, authority, region, audience, assurance, parts]}}
     additionalProperties: {type: object, required: [digest, patch]}
   parts: {minItems: null, items: {required: [item], properties: {optional: {type: boolean}, fields: {minProperties: null}}}}
-  # by region; `joint_form` writes it
+  # by region; `joint_proposal` writes it
   proposed:
     type: object
     additionalProperties:

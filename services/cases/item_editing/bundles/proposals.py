@@ -8,7 +8,7 @@ from dataclasses import asdict
 
 from contracts.item_editing import Source
 from contracts.questions import Form
-from services.cases.catalogue.joint_form import proposal
+from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.checks import can_compile
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.validation import joint_items
@@ -26,7 +26,7 @@ def part_codes(source: Source) -> list[str]:
 def with_proposal(tx: Transaction, source: Source) -> Source:
     """Any other source is returned as it is."""
     is_bundle = part_codes(source) or ("proposed" in source and can_compile(source))
-    return proposal.complete(source, load_parts(tx, source)) if is_bundle else source
+    return joint_proposal.complete(source, load_parts(tx, source)) if is_bundle else source
 
 
 def load_parts(tx: Transaction, source: Source) -> dict[str, Description]:
@@ -73,5 +73,5 @@ def _breaks(tx: Transaction, draft: Draft, bundle: Description) -> bool:
 
 
 def _required(item: Description) -> set[tuple[str, str]]:
-    questions = (each for each in Form.of(item).questions.values() if proposal.is_required(each))
+    questions = (each for each in Form.of(item).questions.values() if joint_proposal.is_required(each))
     return {(each.name, json.dumps(asdict(each.asked_if), sort_keys=True)) for each in questions}
