@@ -11,7 +11,7 @@ from contracts.files import ANSWER_PHOTO, PICTURES, accepted
 from gateway.pages.documents.attachments import describe_file
 from gateway.web.page import Page, text_in
 
-REPLY: Final = "_reply"
+REPLY: Final = "reply.text"
 """The name and the id of the box for an answer, also in a correction. No field of an item's form can have it."""
 
 

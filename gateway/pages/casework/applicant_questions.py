@@ -24,6 +24,8 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/cases")
 
 ASK: Final = "ask_applicant"
+ASK_BUTTON: Final = "_ask"
+"""It has a name of its own, because the warning before a correction also posts the action that was chosen first."""
 
 
 def is_bare_correction(posted: FormData, action: str) -> bool:
@@ -42,7 +44,7 @@ def warn_of_correction(page: Page, number: str, posted: FormData) -> Response:
         readers=t("ask.applicant-reads"),
         reason=refusal_confirmation.note_of_page(posted),
         ends=[t("ask.correction-once"), t("ask.question-instead")],
-        instead=(ASK, t("ask.instead")),
+        instead=(ASK_BUTTON, t("ask.instead")),
         button=t("ask.correct-anyway"),
         keep=t("ask.back-to-tick"),
         action_url=f"{page.channel.base}/cases/{number}/actions",

@@ -31,7 +31,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
-from gateway.pages.casework.applicant_questions import ASK, is_bare_correction, warn_of_correction
+from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, is_bare_correction, warn_of_correction
 from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.problems import describe_error
@@ -123,7 +123,7 @@ async def _remove_result_file(page: Page, number: str, posted: FormData) -> Resp
 def _action_in(posted: FormData) -> str:
     """Return the name of the action that was chosen. There are two kinds of buttons for it: those named `action` lead
     back to the case, and those named `next` to the next case."""
-    return ASK if ASK in posted else text_in(posted, NEXT) or text_in(posted, "action")
+    return ASK if ASK_BUTTON in posted else text_in(posted, NEXT) or text_in(posted, "action")
 
 
 async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str) -> Response:

@@ -49,7 +49,7 @@ def test_the_officer_reads_the_reply_that_comes_with_a_correction(browser, base,
         sign_in_unseen(citizen, "citizen")
         citizen.goto(f"/cases/{number}/correct")
         for reply in ("长" * 2001, "是十二号"):
-            citizen.locator("#_reply").fill(reply)
+            citizen.get_by_label("回复工作人员").fill(reply)
             press(citizen, "correct.submit")
             assert reply in citizen.content()
         officer.goto(f"/cases/{number}")

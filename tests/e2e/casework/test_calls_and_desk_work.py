@@ -84,7 +84,7 @@ def test_the_buttons_that_decide_a_case_are_always_in_view(browser, base, people
         officer.set_viewport_size(size)
         officer.goto(f"/cases/{number}?text-size={text}")
         buttons = officer.locator(".oh-decisions button")
-        expect(buttons).to_have_count(3)
+        expect(buttons).to_have_count(4)
         end = officer.evaluate("document.querySelector('.oh-desk').getBoundingClientRect().bottom")
         assert end > 1.5 * size["height"]
         for part in (0, 0.25, 0.5, 0.75, 1):

@@ -82,6 +82,7 @@ def test_one_case_goes_through_app_web_phone_and_hall(browser, base, phone, peop
 
         open_signed_in(desk, "/login/start?next=/work", OFFICER)
         act(desk, number, "request_correction", note="The child's name as on the birth certificate")
+        press(desk, "ask.correct-anyway")
 
         phone.goto("/app/")
         follow(phone.locator(f"a[href*='{number}/correct'], form[action*='{number}/correct'] button").first)

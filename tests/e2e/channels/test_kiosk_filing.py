@@ -251,7 +251,7 @@ def test_a_question_is_answered_with_a_photo_from_the_phone(browser, base, peopl
         sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         officer.locator("#note").fill("2 or 12?")
-        follow(officer.locator("[name=ask_applicant]"))
+        follow(officer.locator("[name=_ask]"))
         with at_kiosk(browser, base, "citizen2") as kiosk:
             kiosk.goto(f"/kiosk/cases/{number}")
             phone = scan(browser, base, kiosk)

@@ -87,7 +87,7 @@ def test_who_works_on_the_case_asks_and_any_clerk_enters_an_answer(office):
     assert [office.question(actor=each).status_code for each in (office.eve, office.actor, stranger)] == [403, 403, 404]
     office.question()
     assert office.reply(actor=stranger).status_code == office.add_photo(CLERK).status_code == 404
-    office.page(CLERK, "/answer", data={"_reply": "<b>12</b>"})
+    office.page(CLERK, "/answer", data={"reply.text": "<b>12</b>"})
     shown = office.page(office.actor).text
     assert "工作人员代录" in shown
     assert "&lt;b&gt;12" in shown
@@ -114,7 +114,7 @@ def test_bad_input_and_second_presses_add_nothing(office):
 
 def test_an_answer_that_comes_too_late_stays_on_the_page(office):
     office.question()
-    form = {"_question": office.case()["sequence"], "_reply": "是十二号"}
+    form = {"_question": office.case()["sequence"], "reply.text": "是十二号"}
     office.question("几单元？")
     outdated = office.page(office.actor, "/answer", data=form)
     office.act("not_accept")
@@ -125,7 +125,9 @@ def test_an_answer_that_comes_too_late_stays_on_the_page(office):
 
 def test_a_photo_is_private_until_the_answer_and_then_stays(office):
     office.question()
-    refused = office.page(office.actor, "/answer", data={"_reply": "是十二号"}, files={"_files": ("lease.pdf", PDF)})
+    refused = office.page(
+        office.actor, "/answer", data={"reply.text": "是十二号"}, files={"_files": ("lease.pdf", PDF)}
+    )
     assert (refused.status_code, "是十二号" in refused.text) == (422, True)
     wrong, kept, _ = (f"/documents/{office.add_photo().json()['id']}" for _ in range(3))
     assert office.add_photo().status_code == 422
@@ -141,7 +143,7 @@ def test_a_photo_is_private_until_the_answer_and_then_stays(office):
 def test_questions_wait_for_the_end_of_an_upgrade(office):
     with office.database.transaction() as session:
         session.execute(text("DELETE FROM finished_releases"))
-    shown = office.page(office.dan, "/actions", data={"ask_applicant": "1", "note": QUESTION}).text
+    shown = office.page(office.dan, "/actions", data={"_ask": "1", "note": QUESTION}).text
     assert "完成升级后" in shown
     assert QUESTION in shown
     assert office.thread() == []
@@ -149,7 +151,7 @@ def test_questions_wait_for_the_end_of_an_upgrade(office):
 
 @pytest.mark.parametrize(
     ("button", "after"),
-    [({"ask_applicant": "1"}, ("submitted", "asked")), ({"sure": "yes"}, ("correction_requested", None))],
+    [({"_ask": "1"}, ("submitted", "asked")), ({"sure": "yes"}, ("correction_requested", None))],
 )
 def test_a_correction_without_a_tick_warns_and_offers_a_question(office, button, after):
     form = {"action": "request_correction", "note": QUESTION}
