@@ -45,7 +45,6 @@ from gateway.web import form_recovery
 from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
-from gateway.web.sidebar import work_links
 
 log = logging.getLogger(__name__)
 
@@ -169,7 +168,7 @@ async def _page_of_visitor(request: Request) -> Page | None:
 def _known_staff_page(request: Request) -> Page | None:
     """Return the request's `Page` if its visitor is known to be staff, so that an error leaves them in their frame."""
     page: Page | None = getattr(request.state, "page", None)
-    return page if page and page.channel.is_own_device and work_links(page) else None
+    return page if page and page.channel.is_own_device and page.work_links else None
 
 
 def _form_url(request: Request) -> str:

@@ -11,7 +11,7 @@ from gateway.auth.sessions import Visitor
 
 COUNTER: Final = "/hall/"
 GUIDE: Final = "/help/staff"
-AT_CASES: Final = frozenset({"clerk", "officer"})
+_AT_CASES: Final = frozenset({"clerk", "officer"})
 
 
 class Link(NamedTuple):
@@ -61,7 +61,7 @@ def guide_at(channel: Channel, visitor: Visitor | None) -> str:
     """Return the path of the guide for staff. It is empty for people who do not work on cases."""
     if channel in (HALL_CHANNEL, VISIT_CHANNEL):
         return f"{HALL_CHANNEL.base}{GUIDE}" if visitor else ""
-    is_staff = channel is WEB_CHANNEL and visitor is not None and not AT_CASES.isdisjoint(visitor.actor.roles)
+    is_staff = channel is WEB_CHANNEL and visitor is not None and not _AT_CASES.isdisjoint(visitor.actor.roles)
     return GUIDE if is_staff else ""
 
 

@@ -32,6 +32,7 @@ from gateway.auth.sessions import (
     NEW_TEXT_SIZE,
     TEXT_SIZE,
     TEXT_SIZE_SECONDS,
+    WORK_COUNTS,
     ActiveMandate,
     Cookies,
     Visitor,
@@ -58,11 +59,11 @@ from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
 from gateway.web.language_preference import save_chosen_language
-from gateway.web.navigation import guide_at
+from gateway.web.navigation import Link, guide_at, work_of
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import code_for
 from gateway.web.redirects import page_of
-from gateway.web.sidebar import sidebar_of, work_links
+from gateway.web.sidebar import Sidebar, sidebar_of
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
@@ -224,7 +225,7 @@ class Page:
         idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
         large = is_large(self.request, self.channel, self.visitor)
         branding = branding_of(self.request)
-        work = work_links(self)
+        work = self.work_links
         html = self._template(template).render(
             word=self.word,
             moment=partial(self.translate.moment, zone=zone),
@@ -235,7 +236,7 @@ class Page:
             staff_guide=guide_at(self.channel, self.visitor),
             unread=unread_badge.known(self),
             acting=self.acting,
-            sidebar=sidebar_of(self, work, template),
+            sidebar=self._sidebar(work, template),
             workplace=work[0].path if work else "",
             district=self.district,
             acting_item=self.translate.pick(self.acting.item_name) if self.acting else "",
@@ -271,6 +272,19 @@ class Page:
         return response
 
     @property
+    def work_links(self) -> tuple[Link, ...]:
+        """The visitor's work pages. Citizens have none, and neither have staff who act for somebody."""
+        if self.visitor is None or self.acting or self.channel not in (WEB_CHANNEL, HALL_CHANNEL):
+            return ()
+        return work_of(frozenset(self.visitor.actor.roles), has_hall=self.request.app.state.settings.has_hall)
+
+    def _sidebar(self, work: tuple[Link, ...], template: str) -> Sidebar | None:
+        if self.visitor is None or not work:
+            return None
+        cached = work_badges.from_cookie(self.cookies.read(self.request, WORK_COUNTS), self.visitor.account)
+        return sidebar_of(work, self.work_counts or cached, self.request.url.path, template)
+
+    @property
     def _typed_code(self) -> str:
         """The code in the posted form. If it was refused, the page shows it again, so that people can find their
         mistake."""
@@ -284,7 +298,9 @@ class Page:
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
         unread_badge.remember(self, response)
-        work_badges.remember(self, response)
+        if self.visitor and self.work_counts:
+            counts = work_badges.to_cookie(self.work_counts, self.visitor.account)
+            self.cookies.set(response, WORK_COUNTS, counts, work_badges.MAX_AGE_SECONDS)
         self.district.remember(response)
         if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)

@@ -5,17 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import groupby
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from markupsafe import Markup
 
-from gateway.auth.channels import HALL_CHANNEL, WEB_CHANNEL
-from gateway.web import work_badges
-from gateway.web.navigation import AT_CASES, GUIDE, Link, work_of
+from gateway.web.navigation import COUNTER, GUIDE, Link
 from gateway.web.templates import TEMPLATES
-
-if TYPE_CHECKING:
-    from gateway.web.page import Page
 
 _WORK_AREAS: Final = ("/work/", "/department/", "/operator/", "/auditor/", "/hall/", "/inbox/", "/account/", GUIDE)
 _CASE_AREAS: Final = ("/cases/", "/documents/")
@@ -37,22 +32,13 @@ class Sidebar:
         return _render(self, current, current == path, language, unread)
 
 
-def work_links(page: Page) -> tuple[Link, ...]:
-    """Return the visitor's work pages. Citizens have none, and neither have staff who act for somebody."""
-    if page.visitor is None or page.acting or page.channel not in (WEB_CHANNEL, HALL_CHANNEL):
-        return ()
-    return work_of(frozenset(page.visitor.actor.roles), has_hall=page.request.app.state.settings.has_hall)
-
-
-def sidebar_of(page: Page, work: tuple[Link, ...], template: str) -> Sidebar | None:
-    """Return the sidebar with the links `work`, or `None` if the page has the citizens' frame."""
-    if not work or page.visitor is None or template in _AS_APPLICANT:
-        return None
-    has_cases = not AT_CASES.isdisjoint(page.visitor.actor.roles)
-    if not f"{page.request.url.path}/".startswith(_WORK_AREAS + _CASE_AREAS if has_cases else _WORK_AREAS):
+def sidebar_of(work: tuple[Link, ...], counts: dict[str, int], path: str, template: str) -> Sidebar | None:
+    """Return the sidebar with the links `work`, or `None` if this page has the citizens' frame."""
+    has_cases = any(link.path == "/cases" for link in work)
+    if template in _AS_APPLICANT or not f"{path}/".startswith(_WORK_AREAS + _CASE_AREAS if has_cases else _WORK_AREAS):
         return None
     # the search is posted with the session of the web, which a clerk at the counter may not have
-    return Sidebar(work + _OWN, tuple(work_badges.known(page).items()), has_cases and page.channel is WEB_CHANNEL)
+    return Sidebar(work + _OWN, tuple(counts.items()), has_cases and not path.startswith(COUNTER))
 
 
 @lru_cache(maxsize=256)

@@ -5,14 +5,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Final
-
-from starlette.responses import Response
-
-from gateway.auth.sessions import WORK_COUNTS
-
-if TYPE_CHECKING:
-    from gateway.web.page import Page
+from typing import Final
 
 MAX_AGE_SECONDS: Final = 300
 """After this time, the sidebar shows no counts rather than old ones."""
@@ -27,20 +20,12 @@ def from_worklist(counts: Mapping[str, int]) -> dict[str, int]:
     return dict(zip(_PATHS, (own, counts.get("message", 0), counts.get("rectification", 0)), strict=True))
 
 
-def known(page: Page) -> dict[str, int]:
-    if page.work_counts:
-        return page.work_counts
-    found = _COOKIE.fullmatch(page.cookies.read(page.request, WORK_COUNTS) or "")
-    if found is None or found[1] != _account(page):
+def from_cookie(cookie: str | None, account: str) -> dict[str, int]:
+    found = _COOKIE.fullmatch(cookie or "")
+    if found is None or found[1] != account[:_ACCOUNT_PREFIX_LENGTH]:
         return {}
     return dict(zip(_PATHS, map(int, found.groups()[1:]), strict=True))
 
 
-def remember(page: Page, response: Response) -> None:
-    if page.work_counts:
-        value = "-".join((_account(page), *(str(page.work_counts[path]) for path in _PATHS)))
-        page.cookies.set(response, WORK_COUNTS, value, MAX_AGE_SECONDS)
-
-
-def _account(page: Page) -> str:
-    return page.visitor.account[:_ACCOUNT_PREFIX_LENGTH] if page.visitor else ""
+def to_cookie(counts: Mapping[str, int], account: str) -> str:
+    return "-".join((account[:_ACCOUNT_PREFIX_LENGTH], *(str(counts[path]) for path in _PATHS)))
