@@ -48,7 +48,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         child.clock.install()
         child.goto("/")
         asking = InteractionCounter(child)
-        asking.follow(child.locator("main a[href='/account/mandates/ask']"))
+        asking.follow(child.locator("main a[href='/account/mandates/ask']").first)
         asking.type(child.locator("#phone"), phone)
         asking.choose(child.locator("#item"), item)
         asking.follow(child.locator("main form button").first)

@@ -39,11 +39,11 @@ def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, bas
 
 
 @variants_without_scripts
-def test_certificates_come_first_in_ones_account(browser, base, language, scripts):  # noqa: F811
+def test_applications_come_first_in_ones_account(browser, base, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page)
         page.goto("/account/")
-        expect(page.locator("main .oh-row a").first).to_have_attribute("href", "/certificates")
+        expect(page.locator("main .oh-menu a").first).to_have_attribute("href", "/cases")
         expect(page.locator("main h2").nth(3)).to_be_attached()
 
 
