@@ -189,6 +189,7 @@ def test_an_environment_variable_wins_and_the_page_says_so() -> None:
     gateway.cookies = signed_in.cookies
     page = gateway.get(HERE).text
     assert re.findall("ONEHALL_[A-Z_]+", page) == ["ONEHALL_PLACE_NAME"]
+    page = gateway.get("/help").text
     assert ("甲县" in page, "乙县" in page, "0571-12345" in page) == (True, False, True)
 
 
