@@ -1189,7 +1189,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0096');
+INSERT INTO alembic_version VALUES ('0097');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1560,7 +1560,9 @@ CREATE INDEX cases_in_hand ON cases USING btree (assignee, number) WHERE ((assig
 
 CREATE INDEX cases_of_applicant ON cases USING btree (applicant, number);
 
-CREATE INDEX cases_of_applicant_open ON cases USING btree (applicant, due_on, number) WHERE (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text]));
+CREATE INDEX cases_of_applicant_awaited ON cases USING btree (applicant) WHERE ((status = ANY (ARRAY['correction_requested'::text, 'provisionally_accepted'::text])) OR ((status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL)) OR (NOT (question IS DISTINCT FROM 'asked'::text)));
+
+CREATE INDEX cases_of_applicant_due ON cases USING btree (applicant, due_on, number DESC) WHERE (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text]));
 
 CREATE INDEX cases_of_item_filtered ON cases USING btree (item, number) INCLUDE (department, status, decision, region, channel, handler, assignee, due_on, due_stage, clock_from);
 
