@@ -298,9 +298,7 @@ class Page:
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
         unread_badge.remember(self, response)
-        if self.visitor and self.work_counts:
-            counts = work_badges.to_cookie(self.work_counts, self.visitor.account)
-            self.cookies.set(response, WORK_COUNTS, counts, work_badges.MAX_AGE_SECONDS)
+        self._remember_work_counts(response)
         self.district.remember(response)
         if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)
@@ -313,6 +311,11 @@ class Page:
                 self.cookies.set(response, name, unsaved[name], CHOSEN_SECONDS)
             elif self.cookies.read(self.request, name):
                 self.cookies.delete(response, name)
+
+    def _remember_work_counts(self, response: Response) -> None:
+        if self.visitor and self.work_counts:
+            counts = work_badges.to_cookie(self.work_counts, self.visitor.account)
+            self.cookies.set(response, WORK_COUNTS, counts, work_badges.MAX_AGE_SECONDS)
 
     def _template(self, name: str) -> Template:
         return TEMPLATES[self.translate.language].get_template(name)

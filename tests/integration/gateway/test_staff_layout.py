@@ -60,6 +60,7 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
         follow(page.locator(".oh-decisions button").first)
         assert page.locator(".govuk-error-summary").evaluate(IS_UNCOVERED)
         page.locator(".govuk-error-summary a").click()
+        expect(page.locator(".govuk-form-group--error input")).to_be_in_viewport()
         for part in ("label", ".govuk-error-message", "input"):
             assert page.locator(f".govuk-form-group--error {part}").evaluate(IS_UNCOVERED), part
         page.evaluate("document.querySelectorAll('main details').forEach(each => each.open = true); scrollTo(0, 0)")
