@@ -119,7 +119,11 @@ class _Words:
         outline["result"]["shape"] = outline["result"].pop("form", None)
         papers = item.get("papers", {})
         outline["papers"] = _Entries({code: each for code, each in papers.items() if len(each) > 1})
-        parts = item.get("parts", ())
+        # a part's own codes mean nothing here: the review has a table of its questions and documents
+        parts = [
+            _without(each, "documents") | {"fields": [joint for _, joint in sorted(each["fields"].items())]}
+            for each in item.get("parts", ())
+        ]
         outline["parts"] = _Entries({each["item"]: {"name": each["item"]} | _without(each, "item") for each in parts})
         answers = [{"name": each["question"], "answer": each["answer"]} for each in item.get("questions", ())]
         outline["questions"] = _Entries({each["name"].get(DEFAULT): each for each in answers})

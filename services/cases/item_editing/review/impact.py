@@ -13,6 +13,7 @@ from chassis.domain.working_days import day_of
 from contracts.item_review import Impact
 from contracts.regions import is_competent
 from services.cases import validation
+from services.cases.attachments.store import document_in
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.time_slices import sliced
 from services.cases.conditions.domain import condition_fields, unmet_conditions
@@ -31,13 +32,15 @@ _COUNTS: Final = text(
     """
 )
 _LAST: Final = text(
-    """
-    SELECT item, form, submitted_at,
-        ARRAY(SELECT document FROM attachments a WHERE a.number = cases.number AND a.status = 'clean') AS files
+    f"""
+    SELECT item, form, submitted_at, ARRAY(
+        SELECT {document_in("a", "cases.number")} FROM attachments a
+        WHERE (a.number = cases.number OR a.joint = cases.joint) AND a.status = 'clean'
+    ) AS files
     FROM cases WHERE number IN (
         SELECT number FROM cases WHERE item = ANY(:codes) ORDER BY number DESC LIMIT :most
     )
-    """
+    """  # noqa: S608
 )
 
 

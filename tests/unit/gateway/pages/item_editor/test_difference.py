@@ -6,6 +6,7 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor.difference import list_changes, list_dropped_checks, list_new_data
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source.compiler import compile_item
+from tests.support.cases.bundles import bundle_of, compiled, part_sources
 
 SIZE = {"title": "体型", "choices": {"small": "小型", "large": "大型"}}
 SOURCE = {"code": "dog", "name": "养犬登记", "department": "police", "region": "511602", "promised_days": 3}
@@ -45,3 +46,12 @@ def test_what_becomes_required_is_new_data_and_a_conditional_identity_card_is_a_
     after = item(documents={"card": {"name": "身份证", "if": {"size": "large"}}, "photo": "照片"})
     assert [name["zh-Hans"] for name, _ in list_new_data(item(), after)] == ["照片"]
     assert [name["zh-Hans"] for name in list_dropped_checks(item(), after)] == ["身份证"]
+
+
+def test_a_part_of_a_bundle_is_described_in_the_words_of_the_joint_form():
+    items = compiled(part_sources())
+    names = {code: each["name"] for code, each in items.items()}
+    changes = list_changes({}, bundle_of(items), names, CATALOGUES["zh-Hans"])
+    [food] = (each.after for each in changes if each.after.startswith("食品经营许可"))
+    assert "厨房面积" in food
+    assert not any(word in food for word in ("注册资本", "company", "lease"))
