@@ -25,7 +25,7 @@ PartItem = tuple[dict[str, Any], Mapping[str, str]]
 _CONDITIONS: Final = ("only_if", "only_within", "required_then")
 
 
-def described(catalogue: Catalogue, item: ServiceItem, form: dict[str, Any] | None = None) -> dict[str, Any]:
+def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """Return the item's description, with the documents that the applicant hands in.
 
     For a joint item, these are the documents of all its parts together. If `form` has answers of the joint form, only

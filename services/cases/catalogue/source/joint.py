@@ -10,7 +10,9 @@ from contracts.questions import Form
 
 def with_proposal(item: dict[str, Any], source: Mapping[str, Any]) -> dict[str, Any]:
     proposed = source.get("proposed", {}).get(item["region"], {})
-    parts = [{"fields": {}} | {key: each for key, each in part.items() if key != "optional"} for part in item["parts"]]
+    parts: list[dict[str, Any]] = [
+        {"fields": {}} | {key: each for key, each in part.items() if key != "optional"} for part in item["parts"]
+    ]
     if not proposed:
         return item | {"parts": parts}
     for part in parts:
