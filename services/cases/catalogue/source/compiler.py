@@ -63,7 +63,7 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
     """Return the description of one of the source's items."""
     own = split_by_region(source)[code]
     region = str(own["region"])
-    item = {"version": 1, "kind": "public-service", "level": level_of(region), "audience": "individual"}
+    item: Description = {"version": 1, "kind": "public-service", "level": level_of(region), "audience": "individual"}
     item |= {key: value for key, value in own.items() if key not in ONLY_IN_SOURCES}
     item |= {"online": online, "region": region}
     if name := department_codes.name_of(own["department"]):

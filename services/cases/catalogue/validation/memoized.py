@@ -38,7 +38,8 @@ def memoized_validator(base: Any, **changes: Any) -> Any:
 def check_form_schema(form: dict[str, Any]) -> None:
     """Raise `SchemaError` if a form is no JSON Schema."""
     fields = form["properties"]
-    for part in (form | {"properties": {}}, *fields.values()) if isinstance(fields, dict) else (form,):
+    parts: list[Any] = [form | {"properties": {}}, *fields.values()] if isinstance(fields, dict) else [form]
+    for part in parts:
         key = _key(Draft202012Validator, part)
         if key not in _VALID:
             Draft202012Validator.check_schema(part)
