@@ -1,7 +1,7 @@
 """The difference between two descriptions of an item, in words.
 
-Both become outlines, which are compared key by key. A key without a translation is shown as it is, so nothing that
-applicants or officers would notice is hidden from the reviewer.
+Both become outlines, which are compared key by key. A key without a translation is shown as it is, so that the reviewer
+also sees what only a file can write.
 """
 
 from __future__ import annotations
@@ -22,6 +22,8 @@ _OF_ITEM: Final = ("code", "version", "example", "layout", "generated", "withdra
 _OF_QUESTION: Final = ("type", "format", "items", "enum", "uniqueItems", "x-kind", "x-title", "x-labels", "x-required")
 _OF_CONDITION: Final = ("x-show-if", "x-show-within", "only_if", "only_within", "required_then")
 """The keys that an outline leaves out, because they are derived or it words them otherwise."""
+_MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-document", "electronic", "next")
+"""These keys are named when they change, but would bury the rest of a new entry."""
 _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
@@ -55,7 +57,11 @@ def list_changes(before: Description, after: Description, names: Description, tr
     known = dict(names)
     for each in (before, after):
         known |= {entry["code"]: entry["name"] for key in ("steps", "documents") for entry in each.get(key, ())}
-        known |= {name: question.title for name, question in Form.of(each).questions.items()}
+        schemas = (each.get("result", {}).get("granted", {}), *(step.get("form", {}) for step in each.get("steps", ())))
+        for question in (one for schema in (*schemas, each.get("form", {})) for one in questions_of(schema).values()):
+            known[question.name] = question.title
+            for name, column in question.columns.items():
+                known = {name: column.title, f"{question.name}.{name}": column.title} | known
     words = _Words(translate, known)
     return list(words.compare(words.outline(before), words.outline(after), (), ""))
 
@@ -145,6 +151,7 @@ class _Words:
                 each.schema, *_OF_QUESTION, *_OF_CONDITION, "maxLength" if each.choices else ""
             ) | {
                 "name": each.title,
+                "default": _label(each, each.schema.get("default")),
                 "kind": self.translate.word("item-value", each.kind),
                 "required": each.is_required or bool(each.asked_if and each.requirements),
                 "if": self._condition(each.asked_if, form),
@@ -157,6 +164,8 @@ class _Words:
         return entries
 
     def _document(self, document: Document, form: Form) -> dict[str, Any]:
+        if document.for_each:
+            form = Form({**form.questions, **form.questions[document.for_each].columns})
         own = {"required": document.is_required, "if": self._condition(document.asked_if, form)}
         # the compiler derives these kinds from the document's name
         proofs = [each for each in document.described["proofs"] if not each.startswith("paper-")]
@@ -200,7 +209,7 @@ class _Words:
         yield from self.compare(orders[0], orders[1], (*labels, self._key("order")), "")
 
     def _entry(self, entry: Description) -> str:
-        name, details = self.text(entry["name"], ""), self.text(_without(entry, "name", "pattern", "minLength"), "")
+        name, details = self.text(entry["name"], ""), self.text(_without(entry, "name", *_MINOR), "")
         return self.translate("review.entry", name=name, details=details) if details else name
 
     def _key(self, key: str) -> str:
