@@ -164,8 +164,8 @@ class _Words:
         return entries
 
     def _document(self, document: Document, form: Form) -> dict[str, Any]:
-        if document.for_each:
-            form = Form({**form.questions, **form.questions[document.for_each].columns})
+        if group := form.questions.get(document.for_each or ""):
+            form = Form({**form.questions, **group.columns})
         own = {"required": document.is_required, "if": self._condition(document.asked_if, form)}
         # the compiler derives these kinds from the document's name
         proofs = [each for each in document.described["proofs"] if not each.startswith("paper-")]

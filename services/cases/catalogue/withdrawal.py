@@ -20,12 +20,12 @@ from services.cases.catalogue.validation.item_rules import as_if_open
 
 
 def withdraw(
-    session: Session, codes: Collection[str], successor: str | None, at: datetime
+    session: Session, codes: Collection[str], successor: str | None, at: datetime, cached: Catalogue | None = None
 ) -> list[tuple[ServiceItem, ServiceItem]]:
     """Withdraw all of these items or none, and return each that has changed, before and after. Of an item that is
     withdrawn already, only the successor changes. Raise `BrokenCatalogue`."""
     store.lock(session)
-    catalogue = cache.load(session)
+    catalogue = cache.load(session, cached)
     items = require_items(catalogue, codes)
     successor = require_items(catalogue, [successor])[0].code if successor is not None else None
     if errors := list(_errors_of(catalogue, {item.code for item in items}, successor)):
@@ -40,10 +40,10 @@ def withdraw(
     return changed
 
 
-def restore(session: Session, codes: Collection[str], at: datetime) -> list[str]:
+def restore(session: Session, codes: Collection[str], at: datetime, cached: Catalogue | None = None) -> list[str]:
     """Publish withdrawn items again as they were, and return their codes. Raise `BrokenCatalogue`."""
     store.lock(session)
-    catalogue = cache.load(session)
+    catalogue = cache.load(session, cached)
     restored = {}
     for item in require_items(catalogue, codes):
         if item.is_withdrawn:

@@ -73,10 +73,10 @@ def set_withdrawn(tx: Transaction, code: str, is_withdrawn: bool) -> None:
     if item is None or item.code != code or not tx.actor.has_role(SUPERVISOR):
         raise NotPermitted("withdraw_items")
     try:
-        if is_withdrawn and withdrawal.withdraw(tx.session, [code], None, tx.now):
+        if is_withdrawn and withdrawal.withdraw(tx.session, [code], None, tx.now, tx.catalogue):
             notify_of_withdrawal(tx.session, code, None, tx.now)
             change_log.record(tx.session, "item", code, "withdrawn", tx.actor.subject)
-        elif not is_withdrawn and withdrawal.restore(tx.session, [code], tx.now):
+        elif not is_withdrawn and withdrawal.restore(tx.session, [code], tx.now, tx.catalogue):
             change_log.record(tx.session, "item", code, "restored", tx.actor.subject)
     except BrokenCatalogue as broken:
         raise InvalidInput([field_error("/code", "part" if is_withdrawn else "broken", code)]) from broken
