@@ -114,7 +114,8 @@ class _Words:
         if not item:
             return {"result": {}}
         form = Form.of(item)
-        outline = {"assurance": 1, "rules": _other_rules(item.get("form", {}))} | _without(item, *_OF_ITEM)
+        outline: dict[str, Any] = {"assurance": 1, "rules": _other_rules(item.get("form", {}))}
+        outline |= _without(item, *_OF_ITEM)
         outline["form"] = self._questions(form.questions, form)
         for section in item.get("layout", ()):
             for name in section["fields"]:
