@@ -40,9 +40,8 @@ def test_flex_rows_have_a_margin_fallback_where_gap_is_unsupported():
     styles = "".join((BUILD / f"{name}.css").read_text() for name in SHEETS)
     rows = [row for row in FLEX_WITH_GAP.findall(styles) if not row.startswith(".govuk-")]
     assert ".oh-languages" in rows
-    assert [
-        row for row in rows if f"@supports not (inset: 0){{{row}>:not(:last-child){{margin-right:" not in styles
-    ] == []
+    children = [",".join(f"{selector}>:not(:last-child)" for selector in row.split(",")) for row in rows]
+    assert [each for each in children if f"@supports not (inset: 0){{{each}{{margin-right:" not in styles] == []
 
 
 def test_no_css_selector_begins_with_a_combinator():

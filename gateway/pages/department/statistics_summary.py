@@ -33,7 +33,7 @@ def key_figures(statistics: Mapping[str, Any], *, is_partial: bool) -> list[KeyF
     # during an upgrade, an older service has no times by month
     times = statistics.get("recent_times", {})
     months = [row | _counts(row) | times.get(row["month"], {}) for row in statistics["months"][-2:]]
-    previous, last = [{}, *months][-2:]
+    previous, last = months[0] if len(months) > 1 else {}, months[-1]
     figures = []
     for name, better in _BETTER.items():
         value, before = last.get(name), previous.get(name)

@@ -32,7 +32,7 @@ async def review_item(page: ThisPage, code: str, revision: Number = 0) -> Respon
     if seen := text_in(posted, "seen"):
         await page.call_as_oneself(cases.mark_item_guide_seen, code, seen)
         return RedirectResponse(here, 303)
-    action, day, reason = (text_in(posted, name) for name in ("do", "day", "reason"))
+    action, day, reason = (text_in(posted, name) for name in ("do", "publish_on", "reason"))
     try:
         status = await page.call_as_oneself(cases.review_item_draft, code, action, revision, day, reason)
     except TextChanged:

@@ -162,10 +162,10 @@ def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch)
     parks.edit(promised_days=2)
     parks.act("eve", "submit")
     for day in ("soon", in_days(-1), in_days(400)):
-        assert "一年以内" in parks.page("otto", status=422, do="approve", day=day)
+        assert "一年以内" in parks.page("otto", status=422, do="approve", publish_on=day)
     with monkeypatch.context() as patch:
         patch.setattr(finished_releases, "is_finished", lambda *_: False)
-        assert "升级完成后" in parks.page("otto", status=422, do="approve", day=in_days(2))
+        assert "升级完成后" in parks.page("otto", status=422, do="approve", publish_on=in_days(2))
     assert "请写明" in parks.page("otto", status=422, do="return", reason=" ")
     parks.page("otto", do="return", reason="两天办不完")
     parks.edit(promised_days=4)
