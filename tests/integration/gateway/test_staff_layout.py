@@ -3,6 +3,8 @@
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
+# The fakes would load this in the thread of `showing`, and a thread that is the first to import it can never be joined
+import eventlet  # noqa: F401
 import pytest
 from playwright.sync_api import expect
 
