@@ -342,7 +342,8 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
         session.execute(
             text(
                 "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
-                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text"
+                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text;"
+                "ALTER TABLE joint_parts ADD documents jsonb NOT NULL DEFAULT '{}'"
             )
         )
         office = Office(session)
