@@ -20,6 +20,7 @@ _IS_NAME: Final = re.compile("(?<!成员)(?<!人员)姓名$")
 _IS_ADDRESS: Final = re.compile("地址|住址|住所|经营场所")
 _TAKES_NUMBERS: Final = re.compile("联系|联络|备注|说明|号码|编号|代码|编码|[票单证账卡]号")
 """Titles of fields in which a bare number is an answer: they ask for one, or for somebody to call."""
+_TAKES_SHORT_NUMBERS: Final = re.compile("(?:[室房楼栋幢]号|房间号|门牌号|楼层|年份|年度|年月)$")
 
 # 和 is also a surname: 和前进 is somebody, and 和前面一样 is not
 _AS_ABOVE: Final = re.compile(
@@ -59,6 +60,8 @@ def _broken(field: Mapping[str, Any], text: str, *, is_name_asked: bool, is_need
         return None if is_name(text) else "no-name"
     if fact in _ADDRESSES or _IS_ADDRESS.search(title):
         return None if is_address(text) else "no-address"
+    if _TAKES_SHORT_NUMBERS.search(title) and re.search("[0-9]", text):
+        return None
     if _TAKES_NUMBERS.search(title) and re.search("[0-9]{5}", text):
         return None
     return None if (is_address(text) if is_needed else _has_content(text)) else "no-words"

@@ -189,3 +189,12 @@ def test_digits_are_an_answer_where_a_number_is_asked_for() -> None:
     invoice = {"type": "string", "maxLength": 40, "x-title": {"zh-Hans": "发票号码"}}
     item = {"form": {"properties": {"invoice": invoice}, "required": ["invoice"]}}
     assert find_doubts(item, {"invoice": "088001"}) == []
+
+
+@pytest.mark.parametrize(
+    ("title", "answer", "rules"),
+    [("室号", "302", []), ("室号", "同上", ["no-words"]), ("房屋坐落", "302", ["no-words"])],
+)
+def test_a_room_number_needs_no_words(title, answer, rules):
+    form = {"properties": {"room": {"type": "string", "x-title": {"zh-Hans": title}}}}
+    assert [each.rule for each in find_doubts({"form": form}, {"room": answer})] == rules
