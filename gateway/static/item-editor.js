@@ -66,7 +66,7 @@
     if (form.getAttribute("action") !== url) {
       history.replaceState(null, "", form.getAttribute("action"));
       const card = document.getElementById(new URLSearchParams(location.search).get("open")?.split(",")[0]);
-      card?.scrollIntoView({ block: "nearest" });
+      card?.scrollIntoView({ block: card.id === "confirm" ? "start" : "nearest" });
       if (card) showInPreview(card);
       if (pressed?.includes(":")) card?.querySelector("input, select, textarea")?.focus();
     }
