@@ -16,7 +16,13 @@ _NUMBERING: Final = re.compile(
     rf"^(?:[(（][\d一二三四五六七八九十]+[)）]|\d+[.．、)）](?!\d)|\d+(?:[.．、)）]\s|\t)|[①-⑳•·●*{_BOXES}]|-\s)\s*"
 )
 _HEADING: Final = re.compile(r"[一二三四五六七八九十]+、\s*(.+)|【(.+)】")
-_UNIT: Final = re.compile(r"[(（](万?元|平方米|㎡|m²|立方米|米|公里|亩|吨|千克|公斤|千瓦|%|人|个|台|间|天|份)[)）]$")
+_SUBHEADING: Final = re.compile(rf"[(（][一二三四五六七八九十]+[)）]\s*([^:：\s{_BOXES}]+)")
+_LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:\w{2,}\t\t)+\w{2,}\t")
+"""A row of a printed form, with an empty cell after each label."""
+_COUNTED: Final = "人个台间天份户套辆张次岁"
+_UNIT: Final = re.compile(
+    rf"[(（](万?元(?:/[年月日天])?|平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|%|年|分|[{_COUNTED}])[)）]$"
+)
 _KINDS: Final = {
     "^(是否|有无|能否)|是否|吗[?？]?$": {"kind": "yes-no"},
     "身份证号|身份号码": {"kind": "id-number"},
@@ -25,13 +31,13 @@ _KINDS: Final = {
     "邮箱|电子邮件": {"kind": "email"},
     "邮编|邮政编码": {"kind": "postal-code"},
     "银行卡号": {"kind": "bank-card"},
-    "银行账号": {"kind": "bank-account"},
+    "银行账号|收款账号": {"kind": "bank-account"},
     "开户银?行$": {"list": "banks"},
     "国籍|国家$": {"list": "countries"},
     "民族$": {"kind": "ethnicity"},
     "起止|期限$|租期$": {"kind": "period"},
-    "日期$|时间$": {"kind": "date"},
-    "额$|资本$|资金$|收入$|费用$": {"kind": "amount"},
+    "日期$|时间$|有效期至$": {"kind": "date"},
+    "额$|资本$|资金$|收入$|费用$|租金$|预算$": {"kind": "amount"},
     "面积$|长度$|宽度$|重量$": {"kind": "decimal"},
     "数量?$|年龄$": {"kind": "number"},
     "说明$|理由$|原因$|范围$|备注$|内容$|简历$": {"kind": "long-text"},
@@ -42,6 +48,18 @@ _MIN_SIMILARITY: Final = 0.6
 
 def lines_of(text: str) -> list[str]:
     return [line for each in text.splitlines() if (line := _NUMBERING.sub("", each.strip()).rstrip("；;。_ "))]
+
+
+def form_lines_of(text: str) -> list[str]:
+    """Return a line for each heading and each question of a whole form."""
+    rows = (row.split("\t") if _LABELS_AND_BLANKS.fullmatch(row) else [row] for row in text.splitlines())
+    lines = [line for row in rows for cell in row if (line := cell.strip())]
+    headings = {index: found[1] for index, line in enumerate(lines) if (found := _SUBHEADING.fullmatch(line))}
+    # （一） also numbers questions, but then the next number follows at once
+    below = [lines[index + 1] if index + 1 < len(lines) else "（" for index in headings]
+    if not any(map(heading_in, lines)) and not any(re.match(r"[(（](?!\d)", each) for each in below):
+        lines = [f"【{headings[index]}】" if index in headings else line for index, line in enumerate(lines)]
+    return lines_of("\n".join(lines))
 
 
 def heading_in(line: str) -> str:
@@ -59,12 +77,14 @@ def question_in(line: str) -> dict[str, Any]:
     line, is_several = without_note(line, "可?多选")
     line, is_table = without_note(line, "表格|可?多行")
     title, *rest = re.split(rf"[:：\t]|(?=[{_BOXES}])", line, maxsplit=1)
-    entries = _entries("".join(rest))
+    entries = entries_in("".join(rest))
     question: dict[str, Any] = {"title": title.strip()}
     if is_table:
         question["rows"] = {new_code("q"): question_in(each) for each in entries}
     elif entries == ["是", "否"]:
         question["kind"] = "yes-no"
+    elif len(entries) == 1 and re.fullmatch(r"年[\s_]*月[\s_]*日", entries[0]):
+        question["kind"] = "date"
     elif len(entries) > 1 or is_several or question["title"] == "性别":
         labels = entries or ([] if is_several else ["男", "女"])
         question["choices"] = choices_from({}, [each for each in labels if each != "其他"])
@@ -101,7 +121,10 @@ def _similarity(one: str, other: str) -> float:
     return max(ratio, _MIN_SIMILARITY) if one.startswith(other) or other.startswith(one) else ratio
 
 
-def _entries(text: str) -> list[str]:
+def entries_in(text: str) -> list[str]:
+    # other commas are those of a sentence
+    if re.fullmatch(r"\w{1,4}(?:[，,] ?\w{1,4}){2,}", text.strip()):
+        return re.findall(r"\w+", text)
     has_cells = re.search(rf"[{_BOXES}\t]", text.strip())
     separator = rf"[{_BOXES}\t]" if has_cells else r"[、/；;](?![^(（)）]{0,100}[)）])"
     return [entry for each in re.split(separator, text) if (entry := each.strip(" \u3000、；;，_"))]
@@ -110,6 +133,6 @@ def _entries(text: str) -> list[str]:
 def _guess(title: str) -> dict[str, Any]:
     if found := _UNIT.search(title):
         unit = found[1]
-        kind = "amount" if unit.endswith("元") else "number" if unit in "人个台间天份" else "decimal"
+        kind = "amount" if "元" in unit else "number" if unit in _COUNTED else "decimal"
         return {"title": title[: found.start()], "kind": kind} | ({} if unit == "元" else {"unit": unit})
     return next((dict(keys) for pattern, keys in _KINDS.items() if re.search(pattern, title)), {})

@@ -118,6 +118,9 @@ def _set_choices(e: Editing, path: Path, lines: list[str]) -> None:
     previous = choices_of(question)
     known = set(map(chinese, previous.values()))
     labels = [label for line in lines for label in ([line] if line in known else paste.lines_of(line))]
+    if len(labels) == 1 and labels[0] not in known:
+        # written on one line, as in a pasted form
+        labels = paste.entries_in(labels[0])
     choices = paste.choices_from(previous, labels)
     is_reworded = any(previous.get(code, label) != label for code, label in choices.items())
     is_list = isinstance(question["choices"], list) and not is_reworded

@@ -22,6 +22,7 @@ MAX_PASTED: Final = 120
 """Each pasted question gets a field to confirm its kind, and a post has at most 200."""
 _MAX_TRANSLATED_CHOICES: Final = 30
 _FACTS: Final = ("birth_date", "address", "registered_address", "email", "employer", "bank", "bank_account")
+_ALWAYS_ASKED: Final = ("姓名", "证件号码", "身份证号", "身份证号码", "联系电话")
 _CONFIRM: Final = "confirm"
 _SECTION: Final = "申请信息"
 
@@ -130,10 +131,19 @@ def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:
     for card in (each for top in among for each in top.walk() if e.is_open(_CONFIRM) and each.path[-1] in e.opened):
         question = questions_at(e, card.path[:-1]).get(str(card.path[-1]), {})
         fields.append(question_fields.kind_field(e, card.path, question, card.title))
-        fields[-1].hint = " / ".join(map(chinese, choices_of(question).values()))
+        fields[-1].hint = _pasted_details(e, card, question)
     if fields:
         done = Action("done", e.t("editor.confirm"), lambda _: "")
         yield Card(_CONFIRM, e.t("editor.confirm-kinds", number=len(fields)), fields=fields, actions=[done])
+
+
+def _pasted_details(e: Editing, card: Card, question: dict[str, Any]) -> str:
+    """Return what became of the rest of a pasted line, or a warning that the form may ask the question twice."""
+    has_applicant = card.group == "question" and e.get(("applicant",)) is not False
+    if has_applicant and card.title.removeprefix("申请人") in _ALWAYS_ASKED:
+        return e.t("editor.asked-already")
+    labels = [*map(chinese, choices_of(question).values()), *(["其他"] if question.get("other") else [])]
+    return " / ".join(labels) or chinese(question.get("hint"))
 
 
 def _adding(e: Editing, path: Path) -> Action:
@@ -143,10 +153,10 @@ def _adding(e: Editing, path: Path) -> Action:
 
 def _paste(e: Editing, path: Path, text: str) -> str:
     """Add a question for each line. Where sections are possible, a heading begins one."""
-    lines = paste.lines_of(text)
+    has_sections = path[:-1] in ((), ("asks",))
+    lines = paste.form_lines_of(text) if has_sections else paste.lines_of(text)
     if not lines:
         raise Refused(e.t("editor.paste-nothing"))
-    has_sections = path[:-1] in ((), ("asks",))
     entries = [(has_sections and paste.heading_in(line)) or paste.question_in(line) for line in lines[: MAX_PASTED + 1]]
     if len(lines) + sum(len(each.get("rows", ())) for each in entries if isinstance(each, dict)) > MAX_PASTED:
         raise Refused(e.t("editor.paste-too-many", limit=MAX_PASTED))

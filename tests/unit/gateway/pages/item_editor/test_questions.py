@@ -33,6 +33,11 @@ def drafts():
         ("2.5米以上的设备数量", {"title": "2.5米以上的设备数量", "kind": "number"}),
         ("网络经营 □是 □否", {"title": "网络经营", "kind": "yes-no"}),
         ("住所：按营业执照填写", {"title": "住所", "hint": "按营业执照填写"}),
+        ("住所：如有变更，请填新址", {"title": "住所", "hint": "如有变更，请填新址"}),
+        ("用途：住宅，商业，办公", {"title": "用途", "choices": ["住宅", "商业", "办公"]}),
+        ("解除：__年  月  日", {"title": "解除", "kind": "date"}),
+        ("租金（元/月）", {"title": "租金", "kind": "amount", "unit": "元/月"}),
+        ("同意户数（户）", {"title": "同意户数", "kind": "number", "unit": "户"}),
         ("业态\t销售\t餐饮", {"title": "业态", "choices": ["销售", "餐饮"]}),
         (
             "项目（多选）：散装（冷藏、冷冻）、其他",
@@ -54,6 +59,33 @@ def test_a_pasted_form_is_valid_and_its_kinds_are_confirmed():
     page = page.send({f"confirm.{code}.kind": "long-text"}, do="confirm:done")
     assert drafts.source["asks"]["经营者"][code] == {"title": "住所", "kind": "long-text"}
     assert t("editor.confirm") not in page.html
+
+
+@pytest.mark.parametrize(
+    ("text", "sections"),
+    [
+        ("（一）房屋\n（1）房龄（年）\n（二）租约\n租金（元/月）", {"房屋": ["房龄"], "租约": ["租金"]}),
+        ("（一）名称\n（二）用途：住宅、商业", {"申请信息": ["名称", "用途"]}),
+        ("（一）名称", {"申请信息": ["名称"]}),
+        ("小区\t\t坐落\t\n室号\t\t选填\t", {"申请信息": ["小区", "坐落", "室号"]}),
+    ],
+)
+def test_headings_and_cells_of_a_printed_form_are_read(text, sections):
+    drafts = Drafts()
+    drafts.open("questions").paste("more", text)
+    found = {title: [each["title"] for each in asks.values()] for title, asks in drafts.source["asks"].items()}
+    assert (found, drafts.errors) == (sections, [])
+
+
+def test_the_confirmation_shows_whole_lines_and_what_is_asked_twice(drafts):
+    html = drafts.open("questions").paste("more", "姓名\n成员（表格）：姓名\n用途：住宅、其他\n住所：按执照填").html
+    assert [html.count(each) for each in (t("editor.asked-already"), "住宅 / 其他", "按执照填")] == [1, 1, 1]
+
+
+@pytest.mark.parametrize(("typed", "labels"), [("住宅、商业", ["住宅", "商业"]), ("门、窗\n电梯", ["门、窗", "电梯"])])
+def test_choices_on_a_single_line_are_split(drafts, typed, labels):
+    drafts.open("questions", "question-type").send({"question-type.choices": typed})
+    assert drafts.source["asks"]["店铺"]["type"]["choices"] == labels
 
 
 def test_too_long_a_paste_adds_nothing_and_stays_in_its_box(drafts):
