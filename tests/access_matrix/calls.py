@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
+from urllib.parse import quote
 
 import httpx2
 
@@ -162,7 +163,8 @@ def _read(response: httpx2.Response, known: Parameters) -> Outcome:
     body = response.text if response.is_stream_consumed else ""
     content = OPENER.sub("", f"{headers} {body}").replace(response.headers["x-request-id"], "")
     location = response.headers.get("location", "")
-    for value in known.values():
+    path = response.request.url.path
+    for value in (path, quote(path, safe=""), *known.values()):
         if len(value) >= MIN_ID_LENGTH:
             content, location = content.replace(value, "…"), location.replace(value, "…")
     return Outcome(response.status_code, location, content)

@@ -235,6 +235,13 @@ MANY_IN_WORK = """
     SELECT next_case_number('2088-01-01'), 'elderly-card', 1, 'x', '511602', 'other', 'me', 'web', now(), now(),
         'submitted', 1, '{}', '', '2088-01-01', '2088-01-02' FROM generate_series(1, 3000)
 """
+# without these, every partial index of waiting cases is empty, and the planner takes any of them
+MANY_WAITING_ELSEWHERE = """
+    INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel, submitted_at,
+        updated_at, status, sequence, form, request_digest, due_on, question, clock_from)
+    SELECT next_case_number('2088-01-01'), 'elderly-card', 1, 'y', '511602', 'other', n, 'web', now(), now(),
+        'submitted', 1, '{}', '', '2088-01-02', 'asked', '2088-01-01' FROM generate_series(1, 500) AS n
+"""
 
 
 def plan_with(database, index, query):
@@ -289,6 +296,7 @@ def test_a_worklist_reads_few_of_the_cases_that_officers_work_on(cases_database,
     query = f"SELECT number, due_on FROM cases WHERE department = 'x' AND handler IS NULL AND {condition}"  # noqa: S608
     with cases_database.transaction() as session:
         session.execute(text(MANY_IN_WORK))
+        session.execute(text(MANY_WAITING_ELSEWHERE))
         session.execute(text("ANALYZE cases"))
         session.exec_driver_sql(f"PREPARE turn_{part} (date, text) AS {query} ORDER BY due_on, number LIMIT 51")
         plan = "\n".join(row[0] for row in session.execute(text(f"EXPLAIN EXECUTE turn_{part} ('2026-01-01', 'x')")))

@@ -3,6 +3,7 @@
 import json
 import random
 import uuid
+from collections import defaultdict
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from urllib.parse import parse_qsl, urlsplit
@@ -342,14 +343,15 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
         session.execute(
             text(
                 "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
-                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text;"
-                "ALTER TABLE joint_parts ADD documents jsonb NOT NULL DEFAULT '{}'"
+                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text"
             )
         )
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
         with monkeypatch.context() as previous_release:
             previous_release.setattr(documents, "ONLY_SEEN", documents.NOT_ACCEPTED)
+            # the case has no files, and today's query for them needs a later schema
+            previous_release.setattr(aggregation.store, "load_files", lambda _, __: defaultdict(list))
             office.count()
         assert "2026-03.document.residence-permit.photo.not-accepted" in office.rows()
     migrate("cases")
