@@ -25,7 +25,7 @@ UPLOADS = re.compile(
     r"|/department/items/[^/]+/(forms|file)"
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
-    r"|/api/v1/cases/[^/]+/(result/file|steps/[^/]+/files)"
+    r"|/api/v1/cases/[^/]+/(answer/photos|result/file|steps/[^/]+/files)"
     r"|/operator/city/workbook(/import)?"
 )
 """Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
@@ -33,10 +33,13 @@ themselves."""
 WITH_PICTURES = re.compile(
     r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+|/operator/city"
     r"|(/app|/hall)?/cases/[^/]+/(actions|notes)"
-    r"|(/app|/hall|/hall/visit)?/cases/[^/]+/steps/[^/]+"
+    r"|(/app|/kiosk|/hall|/hall/visit)?("
+    r"/cases/[^/]+/(answer|correct|declarations|steps/[^/]+)|/drafts/[^/]+(/check|/form|/submit)?|/items/[^/]+/apply"
+    r"|/(cases|drafts)/[^/]+(/check|/correct)?/((documents|earlier)/[^/]+|(re)?move-document)"
+    r")"
 )
-"""Matches the pages whose form may contain pictures or a result file. The limit for larger requests only applies there
-if the form really contains files."""
+"""Matches the pages whose form may contain files. Without scripts, each of its buttons sends them along. The limit
+for larger requests only applies there if the form really contains files."""
 MAX_HEADERS = 32_768
 MAX_ACCEPT = 1_000
 DRAIN_SECONDS = 10.0

@@ -8,10 +8,11 @@ from inspect import signature
 from typing import Any
 
 import pytest
+from starlette.datastructures import Headers
 
 from gateway.app import ROUTE_INDEX, create_app
 from gateway.http.content_security_policy import content_security_policy, policy_for_redirect
-from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS, UPLOADS
+from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS, UPLOADS, _may_contain_files
 from gateway.web.request_middleware import correlation_id_of
 from tests.support.gateway.fakes import BASE, CASE, FakeRpc, bearer, make_gateway_client, make_settings
 
@@ -120,6 +121,16 @@ def test_a_body_over_the_limit_is_refused_by_its_length() -> None:
 @pytest.mark.parametrize("of", ["drafts/d-1", "cases/OH-1", "cases/OH-1/correct", "joint/OH-1", "joint-cases/OH-1"])
 def test_every_upload_route_gets_the_upload_size_limit(place: str, of: str) -> None:
     assert UPLOADS.fullmatch(f"{place}/{of}/documents{'' if place == '/api/v1' else '/permit'}")
+
+
+def test_every_handler_that_reads_files_takes_a_photo_from_a_phone() -> None:
+    """Without scripts, each button of a form sends the chosen files along."""
+    readers = {"FileForm", "save_uploads", "save_document_uploads"}
+    paths = [route.path for route in ROUTE_INDEX.routes if readers & set(route.endpoint.__code__.co_names)]
+    assert "/cases/{number:code}/answer" in paths
+    with_files = Headers({"content-type": "multipart/form-data; boundary=x"})
+    assert [path for path in paths if not _may_contain_files(path, with_files)] == []
+    assert not _may_contain_files("/cases/OH-1/answer", Headers())
 
 
 def test_oversized_body_is_drained_so_that_the_client_receives_the_response() -> None:
