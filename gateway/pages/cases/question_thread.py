@@ -22,6 +22,7 @@ def described(file: CaseFile, page: Page, posted: FormData) -> dict[str, Any] | 
     entries = [{**each, "photos": [describe_file(photo, page) for photo in each["photos"]]} for each in thread["items"]]
     return {
         "entries": entries,
+        "first_open": max((n for n, each in enumerate(entries, 1) if each["event"] != "question.asked"), default=0),
         "may_answer": thread["may_answer"],
         "typed": text_in(posted, REPLY),
         # in the shape of a document, so that a kiosk shows its QR code for it

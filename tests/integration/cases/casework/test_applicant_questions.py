@@ -140,6 +140,22 @@ def test_a_photo_is_private_until_the_answer_and_then_stays(office):
     assert office.page(office.dan).text.count('alt="door.png"') == 2
 
 
+def test_an_answer_takes_a_photo_as_large_as_a_phone_makes_it(office):
+    office.question()
+    photo = ("door.jpg", picture("JPEG") + bytes(2_000_000))
+    assert office.page(office.actor, "/answer", data={"reply.text": "12号"}, files={"_files": photo}).status_code == 303
+    assert 'alt="door.jpg"' in office.page(office.dan).text
+
+
+def test_the_applicant_reads_the_open_question_before_the_answered_ones(office):
+    office.question()
+    office.reply()
+    office.question("几单元？")
+    hers, theirs = office.page(office.actor).text, office.page(office.dan).text
+    assert hers.index("几单元？") < hers.index("发送回复") < hers.index(QUESTION)
+    assert theirs.index(QUESTION) < theirs.index("几单元？")
+
+
 def test_questions_wait_for_the_end_of_an_upgrade(office):
     with office.database.transaction() as session:
         session.execute(text("DELETE FROM finished_releases"))
