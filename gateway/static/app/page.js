@@ -53,13 +53,15 @@ const sendWhatWaits = async (putBack) => {
   location.replace(`/app/drafts/${begunHere}/questions/all`);
 };
 
-const signOut = document.querySelector('form[action="/app/logout"]');
-signOut?.addEventListener("submit", async (event) => {
-  event.preventDefault();
-  await forget().catch(() => {});
-  if (await isReachable()) signOut.submit();
-  else location.assign("/app/");
-});
+// wide screens have the button in the header, and phones on the page "me"
+for (const signOut of document.querySelectorAll('form[action="/app/logout"]')) {
+  signOut.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    await forget().catch(() => {});
+    if (await isReachable()) signOut.submit();
+    else location.assign("/app/");
+  });
+}
 
 sendOnlyWithNetwork(document.querySelector("script[data-not-sent]").dataset.notSent);
 
