@@ -40,9 +40,14 @@ def broker(platform):
 
 
 @pytest.fixture
-def subscription(api):
+def types():
+    return ["*"]
+
+
+@pytest.fixture
+def subscription(api, types):
     name = f"s-{uuid.uuid4().hex[:12]}"
-    api.create_subscription({"name": name, "filter": {"items": ["elderly-card"]}})
+    api.create_subscription({"name": name, "filter": {"types": types, "items": ["elderly-card"]}})
     wait_until("the subscription is active", lambda: api.get_subscription(name)["status"] == "active")
     yield name
     api.end_subscription(name)
@@ -128,8 +133,8 @@ def test_the_api_counts_the_dead_events_of_a_subscription(api, receive, subscrip
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("types", [list(TYPES)], ids=["all types"])
 def test_any_event_type_can_be_triggered_and_its_subject_exists(api, run, receive, subscription):
-    api.change_subscription(subscription, {"filter": {"types": list(TYPES)}})
     for kind in TYPES:
         api.trigger_event(subscription, {"type": kind})
     events = receive(len(TYPES))
