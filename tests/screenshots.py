@@ -51,8 +51,6 @@ SCREENSHOTS = (
     Screenshot("figures", "/figures/", None),
     Screenshot("app-phone", "/app/", language="zh-Hant", is_phone=True),
     Screenshot("worklist", "/work", "officer"),
-    Screenshot("statistics", "/work/statistics", "supervisor"),
-    Screenshot("item-editor", "/department/items/elderly-card/questions", "editor", language="zh-Hans"),
     Screenshot("what-to-mend", "/work/mend", "supervisor"),
     Screenshot("officers-case", "/cases/{open}", "officer"),
 )

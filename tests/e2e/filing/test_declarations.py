@@ -48,7 +48,7 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pl
         officer.goto("/work")
         follow(officer.get_by_role("link", name=translate("work.shown-to-check")))
         require_for_everybody(officer, "en")
-        follow(officer.locator("li", has_text=number).get_by_role("link"))
+        follow(officer.locator("tr", has_text=number).get_by_role("link"))
         officer.get_by_text(translate("declaration.untrue"), exact=True).click()
         require_for_everybody(officer, "en")
         officer.locator("#check_note").fill("Nobody lives there")
