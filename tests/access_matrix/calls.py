@@ -6,7 +6,6 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
-from urllib.parse import quote
 
 import httpx2
 
@@ -163,8 +162,10 @@ def _read(response: httpx2.Response, known: Parameters) -> Outcome:
     body = response.text if response.is_stream_consumed else ""
     content = OPENER.sub("", f"{headers} {body}").replace(response.headers["x-request-id"], "")
     location = response.headers.get("location", "")
-    path = response.request.url.path
-    for value in (path, quote(path, safe=""), *known.values()):
+    for value in known.values():
         if len(value) >= MIN_ID_LENGTH:
             content, location = content.replace(value, "…"), location.replace(value, "…")
+        else:
+            # a short code, such as `birth`, comes back as a path segment in links
+            content = re.sub(rf"(/|%2F){re.escape(value)}(?![\w-])", r"\1…", content)
     return Outcome(response.status_code, location, content)
