@@ -35,6 +35,12 @@ _MORE_SCOPES = frozenset((WORK_SCOPE, FILE_SCOPE))
 STAFF_ROLES = ("clerk", "officer", "supervisor", "editor", "operator", "auditor")
 """The roles of staff. If an account has several, they are always in this order. Supervisors and editors are also
 officers."""
+COMPANY_PREFIX = "company:"
+
+
+def is_company(subject: str) -> bool:
+    """Return whether this account is a company's. The form of the subject shows it, so no RPC is needed."""
+    return subject.startswith(COMPANY_PREFIX)
 
 
 def new_client_id() -> str:
@@ -53,13 +59,28 @@ def has_registered_itself(client: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Mandate:
-    """Limits what somebody may do for another person: to one service item, or to one case. The other field is None."""
+    """Limits what somebody may do for another person: to one service item, or to one case. A company's handler is
+    limited to several `items`. Only one field is set."""
 
     item: str | None = None
     case: str | None = None
+    items: tuple[str, ...] = ()
+
+    @classmethod
+    def from_dict(cls, fields: dict[str, Any]) -> Mandate:
+        return cls(**fields | {"items": tuple(fields.get("items", ()))})
+
+    def to_dict(self) -> dict[str, Any]:
+        # services of release 0.4 raise an error for the field `items`, even if it is empty
+        return {"item": self.item, "case": self.case} | ({"items": list(self.items)} if self.items else {})
+
+    @property
+    def all_items(self) -> tuple[str, ...]:
+        """The items that are covered. There are none if the limit is one case."""
+        return self.items if self.item is None else (self.item,)
 
     def covers(self, item: str, case: str | None = None) -> bool:
-        return item == self.item if self.item is not None else case is not None and case == self.case
+        return item in self.all_items if self.all_items else case is not None and case == self.case
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,8 +103,8 @@ class Actor:
     - `acr`: the level of assurance. It is 1 if nobody has checked who the person is, 2 if a registry has or two factors
       were used, 3 if somebody has in person at a counter, and 0 if it is unknown.
     - `client_name`: the name of a department's case system, for the people who work beside it.
-    - `represents`: the accounts of which this member of staff is a guardian or an agent. It gives no right: their cases
-      count as the actor's own.
+    - `represents`: the accounts of which this member of staff is a guardian or an agent, and the companies to which
+      they belong or belonged within a year. It gives no right: their cases count as the actor's own.
     """
 
     subject: str
@@ -175,6 +196,17 @@ class Actor:
         """Whether somebody else makes the request for the person: an agent, a guardian, or a clerk at a counter."""
         return self.act is not None or self.mandate is not None
 
+    @property
+    def is_company(self) -> bool:
+        """Whether the request is made for a company, by a member or by a clerk."""
+        return is_company(self.subject)
+
+    @property
+    def speaks_for_applicant(self) -> bool:
+        """Whether the actor may give the applicant's opinion: the person themselves or a company's member, but no agent
+        of a person and no clerk."""
+        return not self.is_for_another or (self.is_company and self.channel != "hall")
+
     def as_staff(self, role: str) -> Actor:
         """Return the same actor with only one role of staff, the one in which they act.
 
@@ -191,7 +223,7 @@ class Actor:
         return scope in self.scopes or (scope == _READS_CASES and not _MORE_SCOPES.isdisjoint(self.scopes))
 
     def to_dict(self) -> dict[str, Any]:
-        return asdict(self)
+        return asdict(self) | {"mandate": self.mandate.to_dict() if self.mandate else None}
 
     @classmethod
     def from_dict(cls, fields: dict[str, Any]) -> Actor:
@@ -207,7 +239,7 @@ class Actor:
             organisation=fields.get("organisation"),
             act=fields.get("act"),
             acr=fields.get("acr", 0),
-            mandate=Mandate(**fields["mandate"]) if fields.get("mandate") else None,
+            mandate=Mandate.from_dict(fields["mandate"]) if fields.get("mandate") else None,
             hall=fields.get("hall"),
             checks=tuple(fields.get("checks", ())),
             client_name=fields.get("client_name"),

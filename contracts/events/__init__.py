@@ -44,6 +44,7 @@ from contracts.events.cases import (
     CorrectionRequested,
 )
 from contracts.events.city import CityAnnounced
+from contracts.events.companies import CompanyMembersChanged
 from contracts.events.declarations import CaseDeclarationChecked, CaseDeclarationOverdue, CaseDeclared
 from contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring, DraftItemWithdrawn
 from contracts.events.evidence import (
@@ -274,6 +275,7 @@ EVENTS: tuple[type[Event], ...] = (
     AccountsJoined,
     StaffAppointed,
     StaffLeft,
+    CompanyMembersChanged,
 )
 
 EVENT_OF: dict[tuple[str, str], type[Event]] = {(event.source, event.type): event for event in EVENTS}
@@ -356,6 +358,7 @@ __all__ = [
     "CertificateEnding",
     "CityAnnounced",
     "CodeIssued",
+    "CompanyMembersChanged",
     "CorrectionRequested",
     "DataViewed",
     "DeliveryUndone",

@@ -277,6 +277,9 @@ def _mandate(claims: dict[str, Any]) -> Mandate | None:
             return Mandate(item=item)
         case [{"type": actors.MANDATE, "case": str(number), **rest}] if not rest:
             return Mandate(case=number)
+        case [{"type": actors.MANDATE, "items": [*items], **rest}] if items and not rest:
+            if all(isinstance(each, str) for each in items):
+                return Mandate(items=tuple(items))
     raise TokenRefused("the claim authorization_details of the token cannot be read")
 
 

@@ -23,6 +23,8 @@ EXAMPLE = {
     "kind": "confirmation",
     "applicant": "0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10",
     "account": "0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10",
+    "company": "company:3d6f0a52-1c7e-4b0a-9e41-6a2f8c5d7b19",
+    "items": "food-licence shop-sign",
     "former": "7c0a1f52-3f6e-4d0b-9a54-2a1be0c5d713",
     "notice": "9c2b8f10-3a51-4c0e-8a77-6f2d1b0e4d55",
     "message": "k7mq-4xhd-w2pn",
