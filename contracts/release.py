@@ -12,7 +12,7 @@ from pathlib import Path
 VERSION = "0.5.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
-GATED_SERVICES = ("cases",)
+GATED_SERVICES = ("cases", "identity")
 """The services with features that wait for `onehall upgrade finish` (`chassis.db.finished_releases`)."""
 
 UNKNOWN = "unknown"

@@ -24,6 +24,7 @@ BROKER_RESOURCES = "broker-resources"
 """The broker's memory and disk. If there is too little of one, the broker has an alarm and accepts no messages."""
 
 REGISTER_OF_PERSONS = "register of persons"
+COMPANY_REGISTER = "company register"
 FILES = "files"
 SCANNER = "virus scanner"
 SEALS = "seal service"

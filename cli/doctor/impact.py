@@ -11,6 +11,7 @@ from cli.common import findings
 
 THIRD_PARTY_PREFIXES = (
     dependency_health.REGISTER_OF_PERSONS,
+    dependency_health.COMPANY_REGISTER,
     dependency_health.SEALS,
     dependency_health.provider(""),
     dependency_health.register(""),

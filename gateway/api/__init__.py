@@ -1,7 +1,7 @@
 """The REST API, `/api/v1`. Each subject, such as cases or documents, has a package of its own. What they share, such as
 authentication, is directly in this folder."""
 
-from gateway.api.account import access_log, inbox, mandates
+from gateway.api.account import access_log, companies, inbox, mandates
 from gateway.api.bulletins import bulletins
 from gateway.api.cases import cases, notification_status, progress
 from gateway.api.casework import applicant_questions, notes, second_officer_confirmation, step_records
@@ -45,6 +45,7 @@ ROUTERS = tuple(
         otp_delivery,
         access_log,
         mandates,
+        companies,
         presence_proofs,
         identity_assurance,
         subscriptions,

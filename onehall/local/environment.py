@@ -49,6 +49,9 @@ SET_BY_YOU = (
     "ONEHALL_REGISTRY_URL",
     "ONEHALL_REGISTRY_CLIENT_ID",
     "ONEHALL_REGISTRY_CLIENT_SECRET",
+    "ONEHALL_COMPANY_REGISTRY_URL",
+    "ONEHALL_COMPANY_REGISTRY_CLIENT_ID",
+    "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET",
     "ONEHALL_EVIDENCE_SECRETS",
     "ONEHALL_SEAL_URL",
     "ONEHALL_SEAL_SECRET",
@@ -158,6 +161,8 @@ def make_environment(
         "ONEHALL_LETTERS": "true",
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
+        "ONEHALL_COMPANY_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
+        "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
         "ONEHALL_SEAL_SECRET": seal_service.SECRET,
         # Authlib refuses OAuth over plain HTTP without this variable. It is set only for a local platform, where

@@ -19,6 +19,7 @@ DEPARTMENT = "civil-affairs"
 DEMO = """\
 Demo accounts (local runs only), password onehall-demo:
   citizen, citizen2    citizens; ID numbers {citizen} and {citizen2}
+  owner                represents a restaurant company
   clerk                works at the hall's counter
   officer              department civil-affairs
   officer2             department market-regulation

@@ -10,22 +10,25 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import cooldown_keys
+from chassis.db import cooldown_keys, finished_releases
 from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo, platform_clients, store
 from services.identity.account_creation import register_account, require_own_name
 from services.identity.account_recovery import store as recovery_store
 from services.identity.accounts.domain import DemoDataInProduction
-from services.identity.assurance import CHECKED
+from services.identity.assurance import CHECKED, IN_PERSON, REGISTRY
 from services.identity.auth_factors import store as factor_store
 from services.identity.clients.domain import Client, require_valid_client
+from services.identity.companies import representatives
+from services.identity.companies import store as companies
+from services.identity.companies.domain import RELEASE, Licence
 from services.identity.counter_presence import store as presence_store
 from services.identity.device_flow import store as device_store
 from services.identity.encryption import hash_secret, new_secret
 from services.identity.form_recovery import store as unsent_store
 from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.identifiers.domain import ID_NUMBER, Particulars
 from services.identity.mandate_requests import store as request_store
 from services.identity.new_platform import store as first_operator_store
 from services.identity.oauth import signing_keys
@@ -150,6 +153,7 @@ _REMOVERS = (
     recovery_store.remove_expired,
     notice_store.remove_expired,
     request_store.remove_expired,
+    companies.remove_expired,
     presence_store.remove_expired,
     counter_visits.remove_expired,
     registrations_under_way.remove_expired,
@@ -186,6 +190,20 @@ def seed_demo(call: Call, notify_secret: str) -> None:
     with call.transaction() as tx:
         for username, particulars in demo.PARTICULARS.items():
             _confirm(tx, username, particulars)
+        _seed_company(tx)
+
+
+def _seed_company(tx: Transaction) -> None:
+    session, number = tx.session, str(demo.PARTICULARS[demo.COMPANY_OWNER].id_number)
+    owner = persons.find(session, tx.keys.vault, ID_NUMBER, number)
+    if owner is None or not finished_releases.is_finished(session, RELEASE):
+        return
+    companies.lock(session, owner)
+    licence = Licence(demo.COMPANY_CODE, demo.COMPANY_NAME, demo.COMPANY_ADDRESS)
+    company, is_new = companies.open_company(session, licence, tx.now)
+    if is_new:
+        persons.raise_level(session, owner, IN_PERSON, "demo", None, tx.now)
+        representatives.appoint(tx, company.subject, owner, licence, REGISTRY)
 
 
 def _confirm(tx: Transaction, username: str, particulars: Particulars) -> None:

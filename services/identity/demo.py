@@ -52,7 +52,11 @@ ACCOUNTS = (
     _account("officer5", "罗军", "officer", department="civil-affairs", hall="chengdu-centre"),
     _account("supervisor", "黄慧", "officer", "supervisor", department="civil-affairs"),
     _account("editor", "刘洋", "officer", "editor", department="civil-affairs"),
+    _account("owner", "唐建华"),
 )
+
+COMPANY_OWNER = "owner"
+COMPANY_CODE, COMPANY_NAME, COMPANY_ADDRESS = "91511602MA0000001P", "广安好味道餐饮有限公司", "广安市广安区示范路18号"
 
 PARTICULARS = {
     account.username: Particulars(

@@ -24,6 +24,7 @@ from services.identity.audit_log.service import AccessLogEntrypoints
 from services.identity.auth_factors.service import FactorEntrypoints
 from services.identity.broker_connections import ConnectionCloser
 from services.identity.broker_management import Management
+from services.identity.companies.service import CompanyEntrypoints
 from services.identity.counter_presence.service import PresenceEntrypoints
 from services.identity.form_recovery.service import FormRecoveryEntrypoints
 from services.identity.login.service import SignInEntrypoints
@@ -65,6 +66,7 @@ class ConnectionCloserProvider(DependencyProvider):
 class IdentityService(
     AccessLogEntrypoints,
     CodeEntrypoints,
+    CompanyEntrypoints,
     EndpointEntrypoints,
     FactorEntrypoints,
     AccessDisputeEntrypoints,

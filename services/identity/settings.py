@@ -38,6 +38,18 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
     registry_client_secret: SecretStr | None = Field(
         default=None, description="our secret at the population register; required with `ONEHALL_REGISTRY_URL`"
     )
+    company_registry_url: str | None = Field(
+        default=None,
+        pattern=r"^https?://[^/]+$",
+        description=(
+            "the URL of the company register (`https://host`). Without it, only clerks confirm who represents a "
+            "[company](docs/operate/run/companies.md)"
+        ),
+    )
+    company_registry_client_id: str = Field(default="onehall", description="our client id at the company register")
+    company_registry_client_secret: SecretStr | None = Field(
+        default=None, description="our secret at the company register; required with `ONEHALL_COMPANY_REGISTRY_URL`"
+    )
     recovery_wait_hours: int = Field(
         default=24,
         ge=1,
@@ -70,7 +82,13 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
         ),
     )
 
-    @field_validator("registry_url", "registry_client_secret", mode="before")
+    @field_validator(
+        "registry_url",
+        "registry_client_secret",
+        "company_registry_url",
+        "company_registry_client_secret",
+        mode="before",
+    )
     @classmethod
     def _take_nothing_for_none(cls, value: object) -> object:
         """Treat an empty text like a missing setting, because Compose passes settings that are not set as empty
@@ -79,12 +97,14 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
 
     @model_validator(mode="after")
     def _require_https(self) -> Self:
-        """Require https for the population register, because names and ID numbers are sent there. Only a local platform
+        """Require https for the registers, because names and ID numbers are sent there. Only a local platform
         may use http."""
-        if self.registry_url is None:
-            return self
-        if self.registry_client_secret is None:
-            raise ValueError("ONEHALL_REGISTRY_CLIENT_SECRET is missing")
-        if self.environment == "production" and not self.registry_url.startswith("https://"):
-            raise ValueError("ONEHALL_REGISTRY_URL must be https")
+        for name, url, secret in (
+            ("REGISTRY", self.registry_url, self.registry_client_secret),
+            ("COMPANY_REGISTRY", self.company_registry_url, self.company_registry_client_secret),
+        ):
+            if url and secret is None:
+                raise ValueError(f"ONEHALL_{name}_CLIENT_SECRET is missing")
+            if url and self.environment == "production" and not url.startswith("https://"):
+                raise ValueError(f"ONEHALL_{name}_URL must be https")
         return self

@@ -78,6 +78,8 @@ KEY = base64.urlsafe_b64encode(bytes(32)).decode()
 OPERATOR_VALUES = {
     "ONEHALL_REGISTRY_URL": "https://register.example",
     "ONEHALL_REGISTRY_CLIENT_SECRET": "secret",
+    "ONEHALL_COMPANY_REGISTRY_URL": "https://register.example",
+    "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET": "secret",
     "ONEHALL_BASE_URL": "https://hall.example",
     **{f"ONEHALL_{other}{name}_KEY": KEY for other in ("", "OTHER_") for name in ("COOKIE", "CASES", "WEBHOOK")},
     "ONEHALL_CLAMD": "scanner.example:3310",
@@ -110,6 +112,7 @@ def database_name(service: str) -> str:
 OTHER_SERVERS = (
     *("AMQP_URI", "ONEHALL_SMTP_HOST", "ONEHALL_SMS_SECRET_ID", "ONEHALL_REGISTRY_URL", "ONEHALL_CLAMD"),
     "ONEHALL_SEAL_URL",
+    "ONEHALL_COMPANY_REGISTRY_URL",
 )
 EXTERNAL_SERVERS = dict.fromkeys((*OTHER_SERVERS, *map(database_name, SERVICES)), "elsewhere")
 """The settings of a platform whose database, broker and other servers all run elsewhere."""

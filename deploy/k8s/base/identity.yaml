@@ -71,6 +71,24 @@ spec:
                   name: onehall-registry
                   key: client-secret
                   optional: true
+            - name: ONEHALL_COMPANY_REGISTRY_URL
+              valueFrom:
+                secretKeyRef:
+                  name: onehall-company-registry
+                  key: url
+                  optional: true
+            - name: ONEHALL_COMPANY_REGISTRY_CLIENT_ID
+              valueFrom:
+                secretKeyRef:
+                  name: onehall-company-registry
+                  key: client-id
+                  optional: true
+            - name: ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: onehall-company-registry
+                  key: client-secret
+                  optional: true
 ---
 apiVersion: v1
 kind: Service

@@ -26,7 +26,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qs, unquote_plus
 
-from onehall.local.fakes import evidence_registries
+from onehall.local.fakes import company_registry, evidence_registries
 from onehall.local.fakes.evidence_registries import EvidenceRegister, Response
 from services.identity.demo import ACCOUNTS, PARTICULARS
 
@@ -82,6 +82,7 @@ class Register:
     names: dict[str, str] = field(default_factory=lambda: demo_names())
     now: Callable[[], float] = time.monotonic
     others: dict[str, EvidenceRegister] = field(default_factory=lambda: demo_others())
+    companies: dict[str, company_registry.Entry] = field(default_factory=company_registry.demo_companies)
 
     def __post_init__(self) -> None:
         self._tokens = Tokens(self.secret, self.now)
@@ -96,6 +97,8 @@ class Register:
             return self._tokens.issue(authorization, body)
         if path == "/v1/identity-checks":
             return self._check(authorization, body)
+        if path == "/v1/company-checks":
+            return company_registry.check(self.companies, body) if self._tokens.is_token(authorization) else _UNKNOWN
         for prefix, other in self.others.items():
             if path == f"{prefix}/oauth/token":
                 return self._tokens_of[prefix].issue(authorization, body)

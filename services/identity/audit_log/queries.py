@@ -34,7 +34,6 @@ def list_entries(
     """
     actor = tx.actor
     account = _require_reader(actor, subject)
-    size, before = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
     number = None if number is None else typed.case_number(number)
     if number is not None and not is_text(number):
         raise InvalidInput([Fault(pointer="/number", rule="format", value=None)])
@@ -42,6 +41,14 @@ def list_entries(
     if is_audit:
         data_access = DataAccess.by(actor, account, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT)
         record_access(tx, data_access)
+    return list_page(tx, account, number, cursor, limit, is_audit=is_audit)
+
+
+def list_page(
+    tx: Transaction, account: str, number: str | None, cursor: str | None, limit: int | None, *, is_audit: bool = False
+) -> dict[str, Any]:
+    """Return a page of an account's access log. The caller has checked who may read it."""
+    size, before = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
     rows = store.list_of(tx.session, account, number, before, size + 1)
     same = _same_accesses(rows[:size])
     return {

@@ -45,10 +45,10 @@ def is_served(session: Session, clerk: str, subject: str, now: datetime) -> bool
 
 def find_visitor(session: Session, secret_hash: str, clerk: str, now: datetime) -> str | None:
     """Return the person who stands at this clerk's counter in an open visit. Return None if the visit has ended, or if
-    it is that of somebody who is not there."""
+    it is that of a company or of somebody who is not there."""
     row = visits.c
     is_it = (row.secret_hash == secret_hash, row.clerk == clerk, row.ends_at > now, ~row.checks.contains([AUTHORITY]))
-    return session.execute(select(row.subject).where(*is_it)).scalar_one_or_none()
+    return session.execute(select(row.subject).where(*is_it, row.membership.is_(None))).scalar_one_or_none()
 
 
 def is_visit_live(session: Session, secret_hash: str, now: datetime) -> bool:

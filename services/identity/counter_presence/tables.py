@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from sqlalchemy import Column, ForeignKey, Table, Text
+from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.tables import Moment, Words, metadata
 
@@ -29,4 +30,5 @@ visits = Table(
     Column("checks", Words, nullable=False),
     Column("began_at", Moment, nullable=False),
     Column("ends_at", Moment, nullable=False),
+    Column("membership", UUID(as_uuid=False)),  # of the person at the counter, if the subject is a company
 )

@@ -14,6 +14,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.assurance import CHECKED
+from services.identity.companies.domain import INVITATION_LIFETIME
 from services.identity.identifiers.domain import PHONE
 from services.identity.identifiers.store import decrypt_row
 from services.identity.identifiers.tables import identifiers
@@ -38,7 +39,7 @@ _FIRST = Prepared(
     WITH own AS MATERIALIZED (
         SELECT blind_index FROM identifiers WHERE subject = :subject AND kind = 'phone' AND confirmed_at IS NOT NULL
     )
-    SELECT * FROM (
+    SELECT *, NULL::json AS company FROM (
         (SELECT asked.id::text, 'asks' AS kind, agent.name, asked.item, NULL AS number, asked.asked_at AS at
         FROM mandate_requests AS asked JOIN accounts AS agent ON agent.subject = asked.agent
         WHERE asked.phone_index = (SELECT blind_index FROM own) AND asked.answer IS NULL
@@ -68,6 +69,18 @@ _FIRST = Prepared(
         WHERE held.principal = :subject AND held.accepted_at IS NOT NULL AND agent.closed_at IS NULL
         GROUP BY agent.subject ORDER BY max(held.accepted_at) DESC, agent.subject LIMIT 20)
     ) AS shown
+    UNION ALL
+    (SELECT member.id::text, 'company', company.name, NULL, NULL, member.offered_at, json_build_object(
+        'company', member.company, 'items', member.items, 'needs_review', member.needs_review,
+        'is_invitation', member.accepted_at IS NULL
+    )
+    FROM company_members AS member JOIN accounts AS company ON company.subject = member.company
+    WHERE member.ended_at IS NULL AND (member.accepted_at IS NOT NULL OR member.offered_at > :invited_since) AND (
+        member.person = :subject OR member.person IS NULL AND member.accepted_at IS NULL AND member.named_index = ANY (
+            ARRAY(SELECT blind_index FROM identifiers WHERE subject = :subject AND confirmed_at IS NOT NULL)
+        )
+    )
+    ORDER BY member.accepted_at DESC NULLS FIRST, member.id LIMIT 20)
     """,
 )
 
@@ -91,9 +104,10 @@ class NamedRequest:
     principal: str | None
 
 
-def list_first(session: Session, subject: str, now: datetime) -> list[dict[str, Any]]:
+def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[dict[str, Any]]]:
     """Return what the pages show about the people who help this person or whom they help: requests and permissions to
-    act for somebody.
+    act for somebody (`family`). Their first `companies` come with the same statement, so that people without one pay
+    nothing for them.
 
     `kind` says what each entry is: somebody asks the person (`asks`), the person has asked somebody (`asked`), a clerk
     has to see documents (`counter`), the person may act for somebody (`acts`), or somebody may act for the person or
@@ -101,8 +115,15 @@ def list_first(session: Session, subject: str, now: datetime) -> list[dict[str, 
     person.
     """
     times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
-    rows = _FIRST.execute(session, {"subject": subject} | times)
-    return [{"id": row.id, "kind": row.kind, "name": row.name, "item": row.item, "number": row.number} for row in rows]
+    rows = _FIRST.execute(session, {"subject": subject, "invited_since": now - INVITATION_LIFETIME} | times).all()
+    return {
+        "family": [
+            {"id": row.id, "kind": row.kind, "name": row.name, "item": row.item, "number": row.number}
+            for row in rows
+            if not row.company
+        ],
+        "companies": [{"id": row.id, "name": row.name} | row.company for row in rows if row.company],
+    }
 
 
 def add(session: Session, request: MandateRequest) -> None:

@@ -12,6 +12,7 @@ from sqlalchemy import Text, cast, func, insert, select, update
 
 from chassis.db.database import Session
 from services.identity import tables as identity_tables
+from services.identity.companies.store import select_conflicts
 from services.identity.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
 from services.identity.mandates.tables import mandates
 
@@ -85,12 +86,14 @@ def has_guardian(session: Session, subject: str, now: datetime) -> bool:
 
 
 def list_principals(session: Session, agent: str, now: datetime) -> list[str]:
-    """Return the people for whom this person may act now: wards first, then by the newest permission."""
+    """Return the people for whom this person may act now: wards first, then by the newest permission. Their
+    companies follow, in the same statement."""
     row = mandates.c
     live = (row.agent == agent, row.accepted_at.is_not(None), row.ended_at.is_(None), row.ends_at > now)
     found = select(row.principal).where(*live).group_by(row.principal).limit(_MAX_PRINCIPALS)
     is_ward, newest = func.bool_or(row.kind == GUARDIANSHIP), func.max(row.created_at)
-    return list(session.execute(found.order_by(is_ward.desc(), newest.desc(), row.principal)).scalars())
+    people = found.order_by(is_ward.desc(), newest.desc(), row.principal)
+    return list(session.execute(people.union_all(select_conflicts(agent, now))).scalars())
 
 
 def lock_account(session: Session, subject: str) -> None:

@@ -247,6 +247,34 @@ CREATE TABLE code_factors (
     added_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE companies (
+    subject text NOT NULL,
+    credit_code text NOT NULL,
+    address text NOT NULL,
+    is_deregistered boolean DEFAULT false NOT NULL,
+    checked_at timestamp with time zone NOT NULL,
+    candidate text,
+    candidate_clerk text,
+    candidate_at timestamp with time zone
+);
+
+CREATE TABLE company_members (
+    id uuid NOT NULL,
+    company text NOT NULL,
+    person text,
+    role text NOT NULL,
+    items text[] NOT NULL,
+    named text,
+    named_index bytea,
+    proof text,
+    needs_review boolean NOT NULL,
+    offered_at timestamp with time zone NOT NULL,
+    offered_by text NOT NULL,
+    accepted_at timestamp with time zone,
+    ended_at timestamp with time zone,
+    ended_by text
+);
+
 CREATE TABLE consents (
     subject text NOT NULL,
     client_id text NOT NULL,
@@ -289,6 +317,11 @@ CREATE TABLE endpoints (
 CREATE TABLE event_types (
     type text NOT NULL,
     after bigint
+);
+
+CREATE TABLE finished_releases (
+    version text NOT NULL,
+    finished_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE TABLE first_operator_links (
@@ -759,7 +792,8 @@ CREATE TABLE visits (
     scope text NOT NULL,
     began_at timestamp with time zone NOT NULL,
     ends_at timestamp with time zone NOT NULL,
-    checks text[] DEFAULT '{}'::text[] NOT NULL
+    checks text[] DEFAULT '{}'::text[] NOT NULL,
+    membership uuid
 );
 
 CREATE TABLE web_sessions (
@@ -774,7 +808,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0052');
+INSERT INTO alembic_version VALUES ('0053');
 
 INSERT INTO history VALUES (0);
 
@@ -838,6 +872,18 @@ ALTER TABLE ONLY clients
 ALTER TABLE ONLY code_factors
     ADD CONSTRAINT code_factors_pkey PRIMARY KEY (subject, kind);
 
+ALTER TABLE accounts
+    ADD CONSTRAINT companies_cannot_sign_in CHECK (((NOT starts_with(subject, 'company:'::text)) OR ((password_hash IS NULL) AND (roles = '{}'::text[])))) NOT VALID;
+
+ALTER TABLE ONLY companies
+    ADD CONSTRAINT companies_credit_code_key UNIQUE (credit_code);
+
+ALTER TABLE ONLY companies
+    ADD CONSTRAINT companies_pkey PRIMARY KEY (subject);
+
+ALTER TABLE ONLY company_members
+    ADD CONSTRAINT company_members_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY consents
     ADD CONSTRAINT consents_pkey PRIMARY KEY (subject, client_id);
 
@@ -855,6 +901,9 @@ ALTER TABLE ONLY endpoints
 
 ALTER TABLE ONLY event_types
     ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
+
+ALTER TABLE ONLY finished_releases
+    ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY first_operator_links
     ADD CONSTRAINT first_operator_links_pkey PRIMARY KEY (code_hash);
@@ -1025,6 +1074,18 @@ CREATE INDEX accounts_plain_email ON accounts USING btree (subject) WHERE (email
 
 CREATE INDEX changes_at ON changes USING btree (at);
 
+CREATE INDEX companies_by_check ON companies USING btree (checked_at);
+
+CREATE INDEX company_members_invited ON company_members USING btree (named_index) WHERE (accepted_at IS NULL);
+
+CREATE INDEX company_members_of_company ON company_members USING btree (company);
+
+CREATE INDEX company_members_of_person ON company_members USING btree (person);
+
+CREATE UNIQUE INDEX company_members_once ON company_members USING btree (company, person) WHERE ((accepted_at IS NOT NULL) AND (ended_at IS NULL));
+
+CREATE UNIQUE INDEX company_members_one_representative ON company_members USING btree (company) WHERE ((role = 'representative'::text) AND (ended_at IS NULL));
+
 CREATE UNIQUE INDEX endpoints_address ON endpoints USING btree (channel, address_hash);
 
 CREATE INDEX ix_assurance_changes_subject ON assurance_changes USING btree (subject);
@@ -1173,6 +1234,15 @@ ALTER TABLE ONLY client_sessions
 
 ALTER TABLE ONLY code_factors
     ADD CONSTRAINT code_factors_subject_fkey FOREIGN KEY (subject) REFERENCES accounts(subject);
+
+ALTER TABLE ONLY companies
+    ADD CONSTRAINT companies_subject_fkey FOREIGN KEY (subject) REFERENCES accounts(subject);
+
+ALTER TABLE ONLY company_members
+    ADD CONSTRAINT company_members_company_fkey FOREIGN KEY (company) REFERENCES companies(subject);
+
+ALTER TABLE ONLY company_members
+    ADD CONSTRAINT company_members_person_fkey FOREIGN KEY (person) REFERENCES accounts(subject);
 
 ALTER TABLE ONLY consents
     ADD CONSTRAINT consents_client_id_fkey FOREIGN KEY (client_id) REFERENCES clients(id);

@@ -1,11 +1,13 @@
-"""Queries the population register on behalf of `identity`, which must not block on it (`persons.registry_requests`)."""
+"""Queries the population and company registers on behalf of `identity`, which must not block on them."""
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from functools import lru_cache
 from threading import BoundedSemaphore
 from typing import Any
 
+from services.identity.persons.company_registry_client import company_registry
 from services.identity.persons.encrypted_registry_requests import RegistryAccess, decrypt_request, encrypt_response
 from services.identity.persons.registry_client import Outcome, Registry, open_registry
 from services.identity.transaction import Call
@@ -30,10 +32,13 @@ def check_person(call: Call, question: str) -> dict[str, Any]:
     if decrypted is None:
         return {"answer": None}
     access, request = decrypted
-    outcome = Outcome.LIMITED
+    outcome, company = Outcome.LIMITED, None
     if _semaphore.acquire(blocking=False):
         try:
-            outcome = _registry(access).check(request.name, request.number, request.kind)
+            if code := request.about.get("credit_code"):
+                outcome, company = company_registry(access).check_company(code, request)
+            else:
+                outcome = _registry(access).check(request.name, request.number, request.kind)
         finally:
             _semaphore.release()
-    return {"answer": encrypt_response(call.keys, question, outcome)}
+    return {"answer": encrypt_response(call.keys, question, outcome, asdict(company) if company else None)}

@@ -22,6 +22,8 @@ from services.identity.assurance import ACR_VALUES, SELF_DECLARED
 from services.identity.audit_log.commands import record_access, record_action
 from services.identity.audit_log.domain import DataAccess
 from services.identity.clients.domain import Client
+from services.identity.companies import store as companies
+from services.identity.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN
 from services.identity.counter_presence import domain as presence
 from services.identity.counter_presence import store as presence_store
 from services.identity.counter_presence.identity_checks import checks_of, level_at_counter
@@ -71,7 +73,7 @@ class RepresentedPerson:
     subject: str
     way: str
     is_at_counter: bool = True
-    details: dict[str, str] | None = None
+    details: dict[str, Any] | None = None
 
 
 Resolver = Callable[[IssuingProvider, ActingPerson, str], RepresentedPerson | None]
@@ -102,9 +104,20 @@ def _resolve_mandate(provider: IssuingProvider, acting: ActingPerson, token: str
     return RepresentedPerson(mandate.principal, mandate.kind, is_at_counter=False, details=mandate.details)
 
 
+def _resolve_membership(provider: IssuingProvider, acting: ActingPerson, token: str) -> RepresentedPerson | None:
+    """Return the company of the membership with the id `token`, by the same rules as for a mandate."""
+    if acting.client.channel == presence.CHANNEL or not acting.client.first_party:
+        return None
+    member = companies.load_accepted(provider.session, token, acting.account.subject, provider.now)
+    if member is None:
+        return None
+    return RepresentedPerson(member.company, member.role, is_at_counter=False, details=member.details)
+
+
 RESOLVERS: dict[str, Resolver] = {
     presence.TOKEN_TYPE: _resolve_presence,
     MANDATE_TOKEN: _resolve_mandate,
+    MEMBERSHIP_TOKEN: _resolve_membership,
 }
 
 

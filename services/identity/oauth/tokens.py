@@ -167,7 +167,7 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
     session, issuer, now = provider.session, provider.issuer, provider.now
     claims = _personal_claims(issuer, client, grantee)
     if claims["roles"] and (principals := list_principals(session, grantee.account.subject, now)):
-        # staff may not work on the cases of people for whom they act
+        # staff may not work on the cases of people and companies for whom they act
         claims["represents"] = principals
     tokens = _api_token(issuer, client, claims, scope, _Life(now, provider.dpop_jkt))
     if grantee.claimed is not None:
@@ -210,7 +210,7 @@ class ExchangedToken:
     scope: str
     level: int
     hall: str | None = None
-    details: dict[str, str] | None = None
+    details: dict[str, Any] | None = None
     visit: str | None = None
     checks: Collection[str] = ()
 

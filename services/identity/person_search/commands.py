@@ -7,20 +7,26 @@ even if no case is found, and the searches of each member of staff are rate-limi
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
 from contracts import access, typed
 from contracts.actors import Actor
+from contracts.companies import MAX_NAME
 from contracts.errors import NotPermitted
 from services.identity.accounts.roles import CLERK, OFFICER
 from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess
+from services.identity.companies import store as companies
+from services.identity.companies.domain import invalid, require_credit_code
 from services.identity.identifiers import unclaimed_accounts
 from services.identity.identifiers.domain import PHONE, require_document
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits.domain import PERSON_SEARCH
-from services.identity.transaction import Call
+from services.identity.text_validation import is_text
+from services.identity.transaction import Call, Transaction
 
+_LIKE_CODE: Final = re.compile(r"\w{2}\d{6}\w{8,12}", re.ASCII)
 _PURPOSES: Final = {OFFICER: access.HANDLING, CLERK: access.COUNTER}
 
 
@@ -45,14 +51,31 @@ def find_applicants(call: Call, number: object) -> list[str]:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
         holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
         subjects = [each.subject for each in holders]
-        for subject in subjects:
-            if subject != actor.subject:
-                # make an entry for each search, so that the person also sees two searches within ten minutes
-                data_access = DataAccess.by(
-                    actor.as_staff(role), subject, access.LOOK_UP, role=role, purpose=_PURPOSES[role]
-                )
-                record_action(tx, data_access)
+        _record(tx, role, subjects)
     return subjects
+
+
+def find_companies(call: Call, text: object) -> list[str]:
+    """Do the same as `find_applicants` for a credit code, or for a part of a company's name. It is a search of its own,
+    because some ID numbers are valid credit codes."""
+    role = _require_staff(call.actor)
+    wanted = typed.text(text).strip() if isinstance(text, str) else ""
+    if not is_text(wanted) or not 2 <= len(wanted) <= MAX_NAME:
+        raise invalid("/credit_code", "format", "credit_code")
+    code = require_credit_code(wanted) if _LIKE_CODE.fullmatch(typed.compact(wanted)) else None
+    with call.transaction() as tx:
+        limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, tx.actor.subject)])
+        subjects = companies.find_by_code(tx.session, code) if code else companies.find_by_name(tx.session, wanted)
+        _record(tx, role, subjects)
+    return subjects
+
+
+def _record(tx: Transaction, role: str, subjects: list[str]) -> None:
+    staff = tx.actor.as_staff(role)
+    for subject in subjects:
+        if subject != staff.subject:
+            # make an entry for each search, so that the person also sees two searches within ten minutes
+            record_action(tx, DataAccess.by(staff, subject, access.LOOK_UP, role=role, purpose=_PURPOSES[role]))
 
 
 def _require_staff(actor: Actor) -> str:

@@ -9,3 +9,4 @@ from services.identity.person_search import commands
 class PersonSearchEntrypoints(IdentityBase):
     find_applicant = rpc_with_call(commands.find_applicant)
     find_applicants = rpc_with_call(commands.find_applicants)
+    find_companies = rpc_with_call(commands.find_companies)

@@ -8,6 +8,7 @@ from contracts.events import AccountClosed
 from services.identity import password_hashing
 from services.identity import store as identity_store
 from services.identity.auth_factors.reauthentication import lock_fresh_owner
+from services.identity.companies import members
 from services.identity.persons.account_erasure import erase
 from services.identity.persons.assurance_levels import require_person
 from services.identity.sessions import commands as sessions
@@ -47,5 +48,6 @@ def _close(tx: Transaction) -> None:
     # end the sessions first. After that, nobody would know any more which clients must be notified that the session has
     # ended
     sessions.end_sessions(tx, subject, reason=Reason.CLOSED)
+    members.leave_all(tx, subject)
     outbox.add(session, AccountClosed(subject), sequence=sequence, actor=tx.actor)
     erase(tx, subject)

@@ -29,6 +29,7 @@ from services.identity.assurance import IN_PERSON
 from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess
 from services.identity.auth_factors.sign_in_methods import has_password
+from services.identity.companies import members
 from services.identity.counter_presence.domain import CLERK
 from services.identity.counter_presence.store import is_served
 from services.identity.identifiers import store, unclaimed_accounts
@@ -82,6 +83,7 @@ def merge(tx: Transaction, source: str, account: Account) -> None:
     sessions.end_sessions(tx, source, reason=Reason.CLOSED)
     # also move permissions to act for others, so that a guardian stays a guardian
     mandates.move(session, source, subject)
+    members.move_all(tx, source, subject)
     if upstreams.move_links(session, source, subject):
         _take_login(tx, source, subject, has_document=bool(documents))
     erase(tx, source)

@@ -30,7 +30,7 @@ RoundTrip = dict[str, str | None]
 
 @dataclass(frozen=True, slots=True)
 class RegistryAccess:
-    """How the population register is reached."""
+    """How a register is reached."""
 
     url: str
     client_id: str
@@ -45,11 +45,20 @@ class RegistryAccess:
             settings.registry_url, settings.registry_client_id, settings.registry_client_secret.get_secret_value()
         )
 
+    @classmethod
+    def of_companies(cls, settings: IdentitySettings) -> RegistryAccess:
+        """Do the same as `of` for the company register."""
+        url, secret = settings.company_registry_url, settings.company_registry_client_secret
+        if url is None or secret is None:
+            raise ServiceUnavailable("registry")
+        return cls(url, settings.company_registry_client_id, secret.get_secret_value())
+
 
 @dataclass(frozen=True, slots=True)
 class RegistryRequest:
     """A request to check whether this identity document belongs to this name. `about` is the context that `identity`
-    needs when the response comes."""
+    needs when the response comes. If it has a `credit_code`, the company register is asked whether the person
+    represents this company."""
 
     name: str
     kind: str
@@ -70,18 +79,18 @@ def decrypt_request(keys: Keys, encrypted: str, now: datetime) -> tuple[Registry
     return RegistryAccess(**payload.pop("access")), RegistryRequest(**payload)
 
 
-def encrypt_response(keys: Keys, request: str, outcome: Outcome) -> str:
-    return _encrypt(keys, _RESPONSE_PURPOSE, {"question": request, "outcome": outcome})
+def encrypt_response(keys: Keys, request: str, outcome: Outcome, company: dict[str, Any] | None = None) -> str:
+    return _encrypt(keys, _RESPONSE_PURPOSE, {"question": request, "outcome": outcome, "company": company})
 
 
 def outcome_of(keys: Keys, round_trip: RoundTrip) -> Outcome:
     """Return the register's outcome for this request. Without a response, it is unavailable."""
+    return Outcome(response_of(keys, round_trip)["outcome"])
+
+
+def response_of(keys: Keys, round_trip: RoundTrip) -> dict[str, Any]:
     payload = _decrypt(keys, _RESPONSE_PURPOSE, round_trip.get("answer") or "")
-    return (
-        Outcome(payload["outcome"])
-        if payload and payload["question"] == round_trip["question"]
-        else Outcome.UNAVAILABLE
-    )
+    return payload if payload and payload["question"] == round_trip["question"] else {"outcome": Outcome.UNAVAILABLE}
 
 
 def _encrypt(keys: Keys, purpose: str, content: dict[str, Any]) -> str:

@@ -17,6 +17,7 @@ from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess
 from services.identity.audit_log.tables import reports
 from services.identity.auth_factors.tables import code_factors, passkeys, totp_factors
+from services.identity.companies.tables import company_members
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import ID_NUMBER
 from services.identity.identifiers.tables import assurance_changes, identifiers
@@ -57,6 +58,7 @@ _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
         mandates.c.agent,
         ("kind", "item", "number", "created_at", "accepted_at", "ends_at", "ended_at"),
     ),
+    "memberships": (company_members.c.person, ("company", "role", "items", "offered_at", "accepted_at", "ended_at")),
     "mandate_requests": (mandate_requests.c.agent, ("named", "item", "asked_at", "answered_at", "answer")),
 }
 """The tables from which a person gets the rows about themselves. For each part of the export, this names the column

@@ -11,6 +11,7 @@ from sqlalchemy import Row
 
 from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
+from services.identity.companies import store as companies
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, PHONE
 from services.identity.identifiers.store import decrypt_row
 from services.identity.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
@@ -42,7 +43,8 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
 
     The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
     (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
-    `language` is the one that the person chose last.
+    `language` is the one that the person chose last. For a company, these are the facts of the member who acts (none
+    at a counter), and `company` has its own.
 
     The access log gets no entry here. The service `cases` decides which of these facts a form may show, and records it.
     """
@@ -51,12 +53,20 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
 
 def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str, Any] | None]:
     """Return what `get_known_facts` returns, for several callers at once. This needs only one statement in the
-    database."""
-    subjects = [actor.subject for actor in actors]
+    database, and one more for each company."""
+    subjects = [actor.hand if actor.is_company and actor.speaks_for_applicant else actor.subject for actor in actors]
     absent = [actor.subject for actor in actors if actor.is_absent]
     rows = _FIND.execute(tx.session, {"subjects": subjects, "absent": absent, "documents": list(DOCUMENTS)}).all()
     known = {subject: _facts(tx, list(found)) for subject, found in groupby(rows, attrgetter("subject"))}
-    return [known.get(subject) for subject in subjects]
+    return [_with_company(tx, actor, known.get(subject)) for actor, subject in zip(actors, subjects, strict=True)]
+
+
+def _with_company(tx: Transaction, actor: Actor, facts: dict[str, Any] | None) -> dict[str, Any] | None:
+    if facts is None or not actor.is_company:
+        return facts
+    # at a counter these are of the company's account, and must not pass for a person's
+    personal = facts if actor.speaks_for_applicant else facts | {"name": "", "postal_address": None}
+    return personal | {"company": companies.get_facts(tx.session, actor.subject)}
 
 
 def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:

@@ -51,6 +51,9 @@ class Registry:
     """A client for the population register. If the register's rate limit is exceeded, the client backs off for a while.
     `now` is a monotonic clock in seconds."""
 
+    dependency = dependency_health.REGISTER_OF_PERSONS
+    scope = "identity-checks"
+
     def __init__(
         self, http: httpx2.Client, client_id: str, secret: str, now: Callable[[], float] = time.monotonic
     ) -> None:
@@ -63,22 +66,29 @@ class Registry:
     def check(self, name: str, number: str, kind: str = ID_NUMBER) -> Outcome:
         """Ask the population register whether this document belongs to this name. Do not call this in a transaction. It
         may need two responses from the register, and waits up to five seconds for each."""
+        return self.ask(person_of(name, kind, number))[0]
+
+    def ask(self, payload: dict[str, Any]) -> tuple[Outcome, dict[str, Any]]:
+        """Return the outcome, and the body of the response if it has a result."""
         if self._now() < self._paused_until:
-            return Outcome.LIMITED
+            return Outcome.LIMITED, {}
         try:
-            # `typed.text` replaces characters that programs used before Unicode had their present code points. A name
-            # that was saved long ago may still have them
-            with dependency_health.timed(dependency_health.REGISTER_OF_PERSONS):
-                outcome = self._check({"name": typed.text(name)} | _document(kind, number))
+            with dependency_health.timed(self.dependency):
+                response = self._check(payload)
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             # do not log the text of the error, because it may contain the name and the number
-            log.warning("the population register does not answer: %s", type(error).__name__)
-            dependency_health.mark_down(dependency_health.REGISTER_OF_PERSONS, type(error).__name__)
-            return Outcome.UNAVAILABLE
-        dependency_health.mark_up(dependency_health.REGISTER_OF_PERSONS)
-        return outcome
+            log.warning("the %s does not answer: %s", self.dependency, type(error).__name__)
+            dependency_health.mark_down(self.dependency, type(error).__name__)
+            return Outcome.UNAVAILABLE, {}
+        dependency_health.mark_up(self.dependency)
+        return response
 
-    def _check(self, payload: dict[str, Any]) -> Outcome:
+    def validate(self, payload: dict[str, Any], body: dict[str, Any]) -> None:
+        """Raise `ValueError`, `KeyError` or `TypeError` if a response is malformed."""
+        if body["result"] not in (Outcome.MATCH, Outcome.NO_MATCH):
+            raise ValueError("the answer is neither match nor no-match")
+
+    def _check(self, payload: dict[str, Any]) -> tuple[Outcome, dict[str, Any]]:
         response = self._post(payload)
         if response.status_code == httpx2.codes.UNAUTHORIZED:
             # the register no longer accepts our token, although it has not expired. Get a new one and ask again
@@ -86,16 +96,15 @@ class Registry:
             response = self._post(payload)
         if response.status_code == httpx2.codes.TOO_MANY_REQUESTS:
             self._back_off(response.headers.get("retry-after", ""))
-            return Outcome.LIMITED
+            return Outcome.LIMITED, {}
         if response.status_code in _UNSUPPORTED_STATUSES and "document" in payload:
-            return Outcome.NOT_KEPT
+            return Outcome.NOT_KEPT, {}
         response.raise_for_status()
         if len(response.content) > _MAX_RESPONSE_BYTES:
             raise ValueError("the answer is too long")
-        result = response.json()["result"]
-        if result not in (Outcome.MATCH, Outcome.NO_MATCH):
-            raise ValueError("the answer is neither match nor no-match")
-        return Outcome(result)
+        body = response.json()
+        self.validate(payload, body)
+        return Outcome(body["result"]), body
 
     def _back_off(self, retry_after: str) -> None:
         seconds = int(retry_after) if retry_after.isascii() and retry_after.isdecimal() else 1
@@ -103,26 +112,32 @@ class Registry:
 
     def _post(self, payload: dict[str, Any]) -> httpx2.Response:
         headers = {"Authorization": f"Bearer {self._access_token()}"}
-        return self._http.post("/v1/identity-checks", json=payload, headers=headers)
+        return self._http.post(f"/v1/{self.scope}", json=payload, headers=headers)
 
     def _access_token(self) -> str:
         known, until = self._token
         if self._now() < until:
             return known
         requested_at = self._now()
-        form = {"grant_type": "client_credentials", "scope": "identity-checks"}
+        form = {"grant_type": "client_credentials", "scope": self.scope}
         response = self._http.post("/oauth/token", auth=self._credentials, data=form).raise_for_status().json()
         lifetime = int(response.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS
         self._token = (str(response["access_token"]), requested_at + lifetime)
         return self._token[0]
 
 
-def _document(kind: str, number: str) -> dict[str, Any]:
-    return {"id_number": number} if kind == ID_NUMBER else {"document": parts(kind, number)}
+def person_of(name: str, kind: str, number: str) -> dict[str, Any]:
+    document: dict[str, Any] = {"id_number": number} if kind == ID_NUMBER else {"document": parts(kind, number)}
+    # `typed.text` replaces characters that programs used before Unicode had their present code points. A name that was
+    # saved long ago may still have them
+    return {"name": typed.text(name)} | document
 
 
 def open_registry(url: str, client_id: str, secret: str) -> Registry:
+    return Registry(open_http(url), client_id, secret)
+
+
+def open_http(url: str) -> httpx2.Client:
     verify = authorities_for(url)
     transport = Proxied(lambda proxy: httpx2.HTTPTransport(proxy=proxy, verify=verify))
-    http = httpx2.Client(base_url=url, timeout=_TIMEOUT_SECONDS, follow_redirects=False, transport=transport)
-    return Registry(http, client_id, secret)
+    return httpx2.Client(base_url=url, timeout=_TIMEOUT_SECONDS, follow_redirects=False, transport=transport)

@@ -26,7 +26,7 @@ def check_registry(
     """Check the caller's identity document with the population register. `id_number` and `name` are its number and the
     name on it, if the person has typed them now."""
     if round_trip:
-        request = _returned_request(call, round_trip)
+        request = returned_request(call, round_trip)
         with call.transaction() as tx:
             return assurance_levels.finish_check(tx, request, outcome_of(call.keys, round_trip))
     access = RegistryAccess.of(settings)
@@ -41,7 +41,7 @@ def register_at_counter(
     """Open an account for a person at the counter. If the city has no register, the first call already returns the
     result."""
     if round_trip:
-        request = _returned_request(call, round_trip)
+        request = returned_request(call, round_trip)
         if request.about.get("clerk") != call.actor.subject:
             raise NotPermitted("register_at_counter")
         card = Card((request.kind, request.number), request.name)
@@ -53,7 +53,7 @@ def register_at_counter(
     return {"question": encrypt_request(call.keys, RegistryAccess.of(settings), request, call.now)}
 
 
-def _returned_request(call: Call, round_trip: RoundTrip) -> RegistryRequest:
+def returned_request(call: Call, round_trip: RoundTrip) -> RegistryRequest:
     """Return the request that the gateway has brought back. Raise `ServiceUnavailable` if it took too long."""
     decrypted = decrypt_request(call.keys, round_trip["question"] or "", call.now)
     if decrypted is None:

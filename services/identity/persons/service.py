@@ -3,18 +3,20 @@ their account."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from contracts.actors import Actor
+from contracts.actors import SYSTEM, Actor
 from services.identity.access_disputes.queries import list_own
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.identifiers import store as persons
 from services.identity.persons import (
     account_closure,
     assurance_levels,
+    company_checks,
     contact_change,
     contact_in_use_notices,
     contacts,
@@ -32,6 +34,7 @@ from services.identity.persons import (
     text_size,
     written_authority,
 )
+from services.identity.persons.company_registry_client import company_registry
 from services.identity.persons.encrypted_registry_requests import RegistryAccess, RoundTrip
 from services.identity.persons.registry_client import Registry, open_registry
 from services.identity.rate_limits import limiter
@@ -82,6 +85,17 @@ class PersonEntrypoints(IdentityBase):
             return registry_use_cases.register_at_counter(self._call(), self.settings, id_number, name, asked)
         registry = _registry(self.settings) if self.settings.registry_url is not None else None
         return counter_registration.register_at_counter(self._call(), registry, id_number, name)
+
+    @rpc
+    def claim_company(self, credit_code: str, asked: RoundTrip) -> dict[str, Any]:
+        return company_checks.claim(self._call(), RegistryAccess.of_companies(self.settings), credit_code, asked)
+
+    @timer(interval=300, ends_things=True)
+    def check_companies(self) -> bool:
+        if self.settings.company_registry_url is None:
+            return False
+        registry = company_registry(RegistryAccess.of_companies(self.settings))
+        return company_checks.check_nightly(replace(self._call(), actor=SYSTEM), registry)
 
     prove_by_authority = rpc_with_call(written_authority.prove_by_authority)
     identify_for_partner = rpc_with_call(partner_applicant_accounts.identify_for_partner)

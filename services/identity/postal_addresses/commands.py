@@ -32,7 +32,7 @@ def get_address(tx: Transaction) -> dict[str, str] | None:
 def set_address(tx: Transaction, said: object) -> None:
     """Save a new postal address (`said`, as it was entered) for the person for whom the call is made. Raise
     `InvalidInput`, or the same errors as `get_address`."""
-    subject = require_owner_or_clerk(tx.actor)
+    subject = _require_writer(tx)
     address = read_address(said)
     if identity_store.get_account(tx.session, subject) is None:
         raise NotPermitted("use_postal_address")
@@ -41,9 +41,16 @@ def set_address(tx: Transaction, said: object) -> None:
 
 
 def remove_address(tx: Transaction) -> None:
-    subject = require_owner_or_clerk(tx.actor)
+    subject = _require_writer(tx)
     _record_clerk_access(tx, subject)
     store.remove(tx.session, subject)
+
+
+def _require_writer(tx: Transaction) -> str:
+    # the member at the counter may be a handler, and only managers decide where a company's letters go
+    if tx.actor.is_company:
+        raise NotPermitted("use_postal_address")
+    return require_owner_or_clerk(tx.actor)
 
 
 def _record_clerk_access(tx: Transaction, subject: str) -> None:

@@ -105,6 +105,12 @@ few to try out numbers."""
 MANDATE_REQUEST = Rule("mandate-request", 10, timedelta(hours=3))
 """The limit for how often one person can ask others for permission to act for them."""
 
+COMPANY_INVITATION = Rule("company-invitation", 20, timedelta(days=1) / 20)
+"""The limit for invitations of one company."""
+
+COMPANY_CLAIM = Rule("company-claim", 5, timedelta(days=1) / 5)
+"""The limit for companies that one person claims to represent, and for which the register names somebody else."""
+
 REQUESTED_PHONE = Rule("requested-phone", 2, timedelta(hours=24))
 """The limit for text messages to one phone number which say that somebody asks to act for its owner. It counts the
 requests of all people together.

@@ -89,7 +89,7 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
         "unreachable": _masked_mail(provider.tx, row.subject) if row.is_unreachable else None,
         "roles": list(usable(row.roles, row.paused_roles)),
         "department": row.department,
-        "family": list_first(provider.session, row.subject, provider.now),
+        **list_first(provider.session, row.subject, provider.now),
         "age": _age(tokens.get("born"), provider.now),
     }
 

@@ -7,6 +7,7 @@ none.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -14,10 +15,15 @@ from authlib.oauth2 import OAuth2Error
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
-from contracts.errors import SessionEnded
+from contracts import access
+from contracts.errors import NotFound, NotPermitted, SessionEnded
 from services.identity import store as identity_store
-from services.identity.counter_presence.domain import AUTHORITY, CLERK, TOKEN_TYPE, mask_name
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
+from services.identity.companies import store as companies
+from services.identity.counter_presence.domain import AUTHORITY, CLERK, TOKEN_TYPE, mask_name, require_clerk
 from services.identity.counter_presence.identity_checks import level_at_counter
+from services.identity.counter_presence.store import find_visitor
 from services.identity.counter_presence.tables import visits
 from services.identity.encryption import hash_secret, new_secret
 from services.identity.mandate_requests.store import list_first
@@ -25,6 +31,7 @@ from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ExchangeRequest, exchange
 from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import ExchangedToken, family_of, issue_exchanged_token
+from services.identity.transaction import Transaction
 
 MAX_DURATION = timedelta(minutes=20)
 _CLIENT = "hall"
@@ -59,6 +66,31 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
     return secret
 
 
+def open_company_visit(tx: Transaction, visit: str, membership: str) -> str:
+    """Begin a visit for a company whose member is at the counter in the visit `visit`, and return its secret.
+
+    The token names the clerk, so the access log names the member. Handlers for named services are refused, because a
+    clerk's token has no restrictions.
+    """
+    require_clerk(tx.actor)
+    person = find_visitor(tx.session, hash_secret(visit), tx.actor.subject, tx.now)
+    row = tx.session.execute(select(visits).where(visits.c.secret_hash == hash_secret(visit))).first()
+    if person is None or row is None:
+        raise SessionEnded
+    member = companies.load_accepted(tx.session, membership, person, tx.now)
+    if member is None:
+        raise NotFound("company")
+    if member.items or companies.has_conflict(tx.session, tx.actor.subject, member.company, tx.now):
+        raise NotPermitted("open_company_visit")
+    secret = new_secret()
+    changes = {"secret_hash": hash_secret(secret), "subject": member.company, "membership": member.id}
+    tx.session.execute(insert(visits).values(row._asdict() | changes | {"ends_at": tx.now + MAX_DURATION}))
+    served = DataAccess.by(tx.actor, member.company, access.IDENTITY, role=CLERK, purpose=access.COUNTER)
+    record_action(tx, served)
+    record_action(tx, replace(served, viewer=person, role=access.AGENT, department=None, purpose=access.ON_BEHALF))
+    return secret
+
+
 def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     """Return a new access token for a citizen's visit, and the citizen's masked name: `{"access_token", "name",
     "ends_at"}`. Raise `SessionEnded`."""
@@ -72,6 +104,8 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     is_clerk = clerk is not None and CLERK in clerk.usable_roles
     if family is None or family.revoked_at is not None or clerk is None or citizen is None or not is_clerk:
         raise SessionEnded
+    if row.membership and companies.load(provider.session, row.membership, provider.now) is None:
+        raise SessionEnded
     actor = {"sub": row.clerk, "jti": f"{row.family_id}."}
     level, is_absent = level_at_counter(row.checks, citizen.assurance), AUTHORITY in row.checks
     exchanged = ExchangedToken(
@@ -80,10 +114,10 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     token = issue_exchanged_token(provider, client.registration, exchanged)
     return {
         "access_token": token["access_token"],
-        "name": mask_name(citizen.name),
+        "name": citizen.name if row.membership else mask_name(citizen.name),
         "ends_at": row.ends_at.isoformat(),
         # these can be confirmed only by somebody who is there
-        "family": [] if is_absent else list_first(provider.session, row.subject, provider.now),
+        **({"family": [], "companies": []} if is_absent else list_first(provider.session, row.subject, provider.now)),
     }
 
 

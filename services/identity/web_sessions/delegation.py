@@ -1,5 +1,5 @@
 """Delegation: lets a person act for another person on the platform's pages, if they have that person's permission (a
-mandate)."""
+mandate), or for a company of which they are a member."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ from typing import Any
 
 from contracts.errors import NotFound
 from services.identity import store as identity_store
+from services.identity.companies import store as companies
+from services.identity.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN
 from services.identity.mandates import store
 from services.identity.mandates.domain import TOKEN_TYPE
 from services.identity.oauth import delegation
@@ -19,25 +21,31 @@ def act_for(provider: Provider, secret: str, mandate_id: object, *, is_idle: boo
     """Return the token with which the person acts for somebody else, and who that is. Return None if their session has
     ended.
 
-    `mandate_id` is the permission to act. Raise `NotFound` if it is not valid. As with `use_web_session`, the caller
-    must always commit.
+    `mandate_id` is a mandate or a membership. Raise `NotFound` if it is not valid. As with `use_web_session`, the
+    caller must always commit.
     """
     session = use_web_session(provider, secret, is_idle=is_idle)
     if session is None:
         return None
+    if mandate := store.load(provider.session, mandate_id):
+        acting = _exchange(provider, session, mandate.id, TOKEN_TYPE, mandate.principal)
+        return acting | {"item": mandate.item, "number": mandate.number}
+    if member := companies.load(provider.session, mandate_id, provider.now):
+        acting = _exchange(provider, session, member.id, MEMBERSHIP_TOKEN, member.company)
+        helpers = companies.list_names(provider.session, member.company)
+        return acting | {"item": None, "number": None, "items": list(member.items), "helpers": helpers}
+    raise NotFound("mandate")
+
+
+def _exchange(provider: Provider, session: dict[str, Any], proof: str, kind: str, subject: str) -> dict[str, Any]:
     client = provider.query_client(session["client"])
-    mandate = store.load(provider.session, mandate_id)
-    if client is None or mandate is None:
+    if client is None:
         raise NotFound("mandate")
     try:
-        request = ExchangeRequest(mandate.id, TOKEN_TYPE, session["access_token"])
-        token = delegation.exchange(provider, client.registration, request)
+        token = delegation.exchange(
+            provider, client.registration, ExchangeRequest(proof, kind, session["access_token"])
+        )
     except Unproved:
         raise NotFound("mandate") from None
-    principal = identity_store.get_account(provider.session, mandate.principal)
-    return {
-        "access_token": token["access_token"],
-        "name": principal.name if principal else "",
-        "item": mandate.item,
-        "number": mandate.number,
-    }
+    principal = identity_store.get_account(provider.session, subject)
+    return {"access_token": token["access_token"], "name": principal.name if principal else ""}

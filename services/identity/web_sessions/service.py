@@ -49,6 +49,7 @@ class WebSessionEntrypoints(ProviderBase):
             raise SessionEnded
         return secret
 
+    open_company_visit = rpc_in_transaction(counter_visits.open_company_visit)
     get_visit = rpc_with_provider(counter_visits.get_visit)
 
     @rpc

@@ -81,7 +81,7 @@ def on_first_page(driver, account):
     with driver.database.transaction() as session:
         return [
             (each["kind"], each["name"])
-            for each in list_first(session, account.subject, driver.now)
+            for each in list_first(session, account.subject, driver.now)["family"]
             if each["kind"] != "helps"
         ]
 

@@ -23,7 +23,7 @@ from services.identity.identifiers.domain import Particulars
 from services.identity.key_derivation import Keys
 from services.identity.transaction import Call, Configuration, Transaction
 
-CITIZENS = {account.username: account for account in demo.ACCOUNTS if not account.roles}
+CITIZENS = {account.username: account for account in demo.ACCOUNTS if account.username.startswith("citizen")}
 
 _RETIRE = text("UPDATE accounts SET username = 'retired-' || subject WHERE username = ANY (:names) RETURNING subject")
 

@@ -64,6 +64,7 @@ EXEMPT = {
         "office_revocations.person_hash": "a hash without a key",
         "identifiers.sealed": "has an index to be made anew with it: test_identifiers.py",
         "identifiers.blind_index": "the index",
+        "company_members.named_index": "a blind index for 14 days; known accounts are invited by their id",
         "mandate_requests.phone_index": "replaced with it: test_mandate_requests.py",
         "security_notice_addresses.sealed": "the same, of copies",
         "security_notice_addresses.blind_index": "the same, of copies",

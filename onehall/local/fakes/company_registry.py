@@ -1,0 +1,42 @@
+"""The fake company register of a local platform. The demo's `owner` represents both of its companies. The second one is
+not on the platform yet, so that you can try to add it."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+
+from onehall.local.fakes.evidence_registries import Response
+from services.identity import demo
+
+
+@dataclass
+class Entry:
+    """A company in the register. `representative` is a name and an ID number."""
+
+    name: str
+    address: str
+    representative: tuple[str, str]
+    status: str = "active"
+
+
+def demo_companies() -> dict[str, Entry]:
+    name = next(account.name for account in demo.ACCOUNTS if account.username == demo.COMPANY_OWNER)
+    owner = (name, str(demo.PARTICULARS[demo.COMPANY_OWNER].id_number))
+    return {
+        demo.COMPANY_CODE: Entry(demo.COMPANY_NAME, demo.COMPANY_ADDRESS, owner),
+        "91511602MA0000002T": Entry("广安好味道食品有限公司", "广安市广安区示范路20号", owner),
+    }
+
+
+def check(companies: dict[str, Entry], body: bytes) -> Response:
+    try:
+        request = json.loads(body)
+        entry = companies.get(request["credit_code"])
+    except (ValueError, KeyError, TypeError):
+        return 400, {"error": "invalid_request"}, {}
+    if entry is None:
+        return 200, {"result": "no-match"}, {}
+    is_match = entry.representative == (request.get("name"), request.get("id_number"))
+    company = {"name": entry.name, "address": entry.address, "status": entry.status}
+    return 200, {"result": "match" if is_match else "no-match", "company": company}, {}
