@@ -17,6 +17,7 @@ BUILD = HERE.parent / "static" / "build"
 SHEETS = (
     "onehall",
     "confirmation",
+    "service",
     "filing",
     "staff",
     "staff-case",
