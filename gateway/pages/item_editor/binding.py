@@ -12,7 +12,7 @@ import zlib
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, Final
 
 from starlette.datastructures import FormData
@@ -133,14 +133,23 @@ class BoundForm:
 
     def problems(self) -> dict[str, list[Any]]:
         """Return the draft's problems by the control or card that is nearest to each. The others are under ``."""
-        visible = [*self.cards, *(each for card in self.controls for each in self.by_id[card].cards)]
-        places = {each.path: each.id for each in visible}
-        places |= {each.field.path: each.name for each in reversed(list(self))} | {(): ""}
         placed = defaultdict(list)
         for problem in self.editing.draft["problems"]:
-            path = tuple(problem["keys"])
-            placed[next(places[path[:n]] for n in range(len(path), -1, -1) if path[:n] in places)].append(problem)
+            placed[self.nearest_to(problem["keys"])].append(problem)
         return dict(placed)
+
+    def nearest_to(self, keys: Sequence[str | int]) -> str:
+        """Return the visible control or card that is nearest to a path of the source."""
+        path = tuple(map(str, keys))
+        return next((self._places[path[:n]] for n in range(len(path), 0, -1) if path[:n] in self._places), "")
+
+    @cached_property
+    def _places(self) -> dict[tuple[str, ...], str]:
+        visible = [*self.cards, *(each for card in self.controls for each in self.by_id[card].cards)]
+        places = {each.path: each.id for each in visible}
+        places |= {each.field.path: each.name for each in reversed(list(self))}
+        # a path from a URL has no numbers
+        return {tuple(map(str, path)): name for path, name in places.items()}
 
     def _unfolded(self, cards: Sequence[Card]) -> Iterator[Card]:
         for card in cards:

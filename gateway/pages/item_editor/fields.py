@@ -39,6 +39,8 @@ class Field:
     write: Callable[[Any], object] | None = None
     name: str = ""
     """Needed if two fields of a card have the same path, or if the path changes with the value."""
+    sections: Mapping[str, str] = field(default_factory=dict)
+    """The heading under which each option of `checks` stands."""
 
 
 @dataclass

@@ -28,6 +28,7 @@ KEYS_OF_TABS: Final = {
     "procedure": "steps usual_steps promised_days statutory_days day_unit fee result",
 }
 """Which page is named for a problem with a key. All other keys are on the page `service`."""
+_MAX_DEPTH: Final = 12
 _PREVIEWS: Final = {"questions": "form", "parts": "form"}
 
 
@@ -39,7 +40,8 @@ def router_of(tab: str, cards: Cards) -> APIRouter:
     @router.get(path, name=f"show_item_{tab}")
     async def show(page: ThisPage, code: str) -> Response:
         draft = await page.call_as_oneself(cases.get_item_draft, code, with_papers=with_papers)
-        return _EditorPage(page, tab, cards, draft).render()
+        editor, keys = _EditorPage(page, tab, cards, draft), page.request.query_params.getlist("at")
+        return editor.redirect_to_field(keys[:_MAX_DEPTH]) if keys else editor.render()
 
     @router.post(path, name=f"change_item_{tab}")
     async def change(page: ThisPage, code: str) -> Response:
@@ -59,9 +61,7 @@ def router_of(tab: str, cards: Cards) -> APIRouter:
 
 def context(page: Page, draft: ItemDraft, tab: str) -> dict[str, Any]:
     """Return the values of `item_editor/frame.html`."""
-    is_bundle = "parts" in draft["source"] or tab == "parts"
-    own = ("questions",) if "asks" in draft["source"] else ()
-    names = ("service", "parts", *own) if is_bundle else ("service", "questions", "documents", "procedure")
+    names = _tabs(draft, tab)
     errors = [_tab_of(each["keys"], names) for each in draft["problems"] if not each["is_warning"]]
     return {
         "draft": draft,
@@ -72,6 +72,16 @@ def context(page: Page, draft: ItemDraft, tab: str) -> dict[str, Any]:
         "tabs": {name: errors.count(name) for name in names},
         "preview": _PREVIEWS.get(tab, "service"),
     }
+
+
+def url_of_field(draft: ItemDraft, keys: Sequence[str | int]) -> str:
+    return f"/department/items/{draft['code']}/{_tab_of(keys, _tabs(draft))}?{urlencode({'at': keys}, doseq=True)}"
+
+
+def _tabs(draft: ItemDraft, tab: str = "") -> tuple[str, ...]:
+    is_bundle = "parts" in draft["source"] or tab == "parts"
+    own = ("questions",) if "asks" in draft["source"] else ()
+    return ("service", "parts", *own) if is_bundle else ("service", "questions", "documents", "procedure")
 
 
 def _tab_of(keys: Sequence[str | int], tabs: Sequence[str]) -> str:
@@ -88,6 +98,17 @@ class _EditorPage:
     def url(self) -> str:
         query = f"?{urlencode({'open': self.opened})}" if self.opened else ""
         return f"/department/items/{self.draft['code']}/{self.tab}{query}"
+
+    def redirect_to_field(self, keys: Sequence[str]) -> Response:
+        """Open one folded card after the other on the way to a path of the source."""
+        for _ in range(_MAX_DEPTH):
+            editing = Editing(self.draft, self.page.translate, self.opened)
+            form = BoundForm(editing, self.cards(editing))
+            place = form.nearest_to(keys)
+            if place not in form.by_id or place in form.controls:
+                break
+            self.opened = place
+        return RedirectResponse(f"{self.url}#{place}", 303)
 
     async def change(self, posted: FormData) -> Response:
         editing = Editing(self.draft, self.page.translate, self.opened)

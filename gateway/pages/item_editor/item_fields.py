@@ -48,6 +48,16 @@ def fee_fields(e: Editing, at: Path = ()) -> list[Field]:
     ]
 
 
+def sections_of_answers(e: Editing) -> dict[str, str]:
+    """Return the section of each answer, because several sections may ask for a "name". A period is two answers."""
+    return {
+        code + end: title
+        for title in e.get(("asks",), ())
+        for code, question in conditions.questions_at(e, ("asks", title)).items()
+        for end in (("_from", "_to") if conditions.kind_of(question) in ("period", "time-period") else ("",))
+    }
+
+
 def answers(e: Editing, kind: str = "") -> dict[str, str]:
     """Return the titles of the form's answers outside of rows, or of those of one kind."""
     found = {}

@@ -9,7 +9,14 @@ from typing import Any, Final
 from gateway import city
 from gateway.pages.item_editor import frame, paste
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
-from gateway.pages.item_editor.item_fields import STANDARD_ANSWERS, answers, fee_fields, field, options
+from gateway.pages.item_editor.item_fields import (
+    STANDARD_ANSWERS,
+    answers,
+    fee_fields,
+    field,
+    options,
+    sections_of_answers,
+)
 from gateway.pages.item_editor.questions import question_list
 
 _DECISION: Final = {"zh-Hans": "审核", "en": "Review and decision"}
@@ -124,7 +131,15 @@ def _result(e: Editing) -> Iterator[Field]:
     yield field(e, "result.form", "select", options=forms, default="decision")
     yield field(e, "result.valid_months", "number")
     yield field(e, "result.electronic", "flag")
-    yield field(e, "result.fields", "checks", options=answers(e), value=stated, write=write_stated)
+    yield field(
+        e,
+        "result.fields",
+        "checks",
+        options=answers(e),
+        sections=sections_of_answers(e),
+        value=stated,
+        write=write_stated,
+    )
     yield field(e, "result.delivery", "checks", options=options(e, "delivered-by.", "download counter post"))
     yield field(e, "result.photo", "select", options={"": "–"} | documents, is_rare=True)
     yield field(e, "result.renewable_days_before_end", "number", is_rare=True)

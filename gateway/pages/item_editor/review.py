@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, TextChanged
 from contracts.item_review import MAX_REASON, Comparison, Names
 from gateway.pages.item_editor.difference import Change, list_changes, list_dropped_checks, list_new_data
+from gateway.pages.item_editor.frame import url_of_field
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -70,6 +71,7 @@ async def _show(
         lower_levels=sorted((before, after) for before, after in levels if after < before),
         stays_closed=bool(pairs) and not any(after["online"] for _, after in pairs),
         is_published=is_published,
+        url_of_field=url_of_field,
         typed=typed,
         fault=fault,
         max_reason=MAX_REASON,

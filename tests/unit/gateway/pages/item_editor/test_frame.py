@@ -4,6 +4,7 @@ import pytest
 
 from contracts.errors import InvalidInput, ServiceUnavailable
 from gateway.i18n import CATALOGUES
+from gateway.pages.item_editor.frame import url_of_field
 from tests.support.gateway.item_editor import Drafts
 
 t = CATALOGUES["zh-Hans"]
@@ -108,3 +109,24 @@ def test_input_is_kept_if_the_service_does_not_save_it(drafts, page, error):
 def test_entries_move_within_and_between_sections(drafts, page, button, order):
     page.send(do=button)
     assert " | ".join(map(" ".join, drafts.source["asks"].values())) == order
+
+
+@pytest.mark.parametrize(
+    ("keys", "place"),
+    [
+        (["asks", "店铺", "area", "max"], "questions?open=question-area#question-area.max"),
+        (["steps", 0, "days"], "procedure?open=step-0#step-0.days"),
+        (["promised_days"], "procedure#limits.promised_days"),
+        (["unknown"], "service#"),
+    ],
+)
+def test_the_link_of_a_problem_opens_its_field(drafts, keys, place):
+    drafts.source["steps"] = [{"name": "审核"}]
+    response = drafts.client.get(url_of_field(drafts.get(), keys))
+    assert response.headers["location"] == f"/department/items/shop/{place}"
+
+
+def test_the_answers_that_a_result_may_state_stand_under_their_sections(drafts):
+    html = drafts.open("procedure").html
+    places = [html.index(each) for each in (">店铺</p>", 'value="area"', ">仓库</p>", 'value="store"')]
+    assert places == sorted(places)
