@@ -11,9 +11,9 @@
   if (every) {
     const papers = [...form.querySelectorAll("[name=seen]:not([data-optional])")];
     every.addEventListener("change", () => { papers.forEach((paper) => { paper.checked = every.checked; }); });
-    papers.forEach((paper) => {
-      paper.addEventListener("change", () => { every.checked = papers.every((each) => each.checked); });
-    });
+    const follow = () => { every.checked = papers.every((each) => each.checked); };
+    papers.forEach((paper) => { paper.addEventListener("change", follow); });
+    follow();
   }
 
   document.querySelector("[data-print]")?.addEventListener("click", () => document.getElementById("id_number")?.focus());

@@ -1,11 +1,14 @@
-// Consents and declarations are not part of a draft. This script keeps them ticked in this tab until the application is
-// filed, even if people change an answer in between. Without scripts, they have to be ticked again.
+// Consents, declarations and the originals that a clerk has seen are not part of a draft. This script keeps them ticked in
+// this tab until the application is filed, even if people change an answer in between. Without scripts,
+// they have to be ticked again.
 (() => {
   // a page that answers a form already has the checkboxes that were sent
   const form = document.querySelector("form[data-ticks]");
   if (!form) return;
   const PLACE = `onehall-ticks-${form.dataset.ticks}`;
-  const boxes = [...form.elements].filter((control) => control.type === "checkbox" && control.name.startsWith("_"));
+  // "all documents" is not kept, because a changed answer may ask for one more
+  const isKept = ({ name }) => name === "seen" || (name.startsWith("_") && name !== "_every_paper");
+  const boxes = [...form.elements].filter((control) => control.type === "checkbox" && isKept(control));
 
   const keep = (ticked) => {
     try {

@@ -361,6 +361,8 @@ def _page(
         papers=[each for each in lacking if not each["is_printed"]],
         photo=next((each for each in lacking if each["is_printed"] and each["is_required"]), None),
         seen=ticks.seen,
+        # what was shown or agreed to in one visit does not count in the next
+        ticks_key=uuid.uuid5(uuid.NAMESPACE_OID, f"{page.signed_in.secret} {opened.address}"),
         # during an upgrade, `cases` of the previous release does not send it
         may_accept=opened.found.get("may_accept", True),
         error_text=message,
