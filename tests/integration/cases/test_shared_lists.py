@@ -21,7 +21,7 @@ SOURCE = """{code: transfer, name: 转学, department: civil-affairs, region: 51
 def run(servers, cases_database, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     before = city.current().city
-    yield partial(call_command, servers.environment, "catalogue")
+    yield partial(call_command, {**servers.environment, "LC_ALL": "C"}, "catalogue")
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM shared_lists"))
     city.use(before)
