@@ -84,6 +84,11 @@ def _correction_requested(context: ActionContext, moved: Case) -> dict[str, Any]
     } | _last_day(context, context.rules.answer_days)
 
 
+def _replied(context: ActionContext, moved: Case) -> dict[str, Any]:
+    """Staff must notice a written reply as they notice an answer. It does not close a question that is open."""
+    return {"question": moved.question or states.ANSWERED} if context.note else {}
+
+
 def _suspended(context: ActionContext, moved: Case) -> dict[str, Any]:
     appointment = context.details.appointment
     return {"appointment_on": appointment.on if appointment else None}
@@ -167,6 +172,8 @@ _EFFECTS: Final[Mapping[str, Callable[[ActionContext, Case], dict[str, Any]]]] =
     "accept": _accepted,
     "accept_provisionally": _provisionally_accepted,
     "request_correction": _correction_requested,
+    "correct": _replied,
+    "supply": _replied,
     "suspend": _suspended,
     "finish_step": _finished,
     "claim": _claimed,

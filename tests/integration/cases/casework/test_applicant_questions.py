@@ -60,6 +60,26 @@ def test_a_question_stops_no_clock_and_leaves_the_correction(office):
     assert "question" not in office.act("request_correction")
 
 
+@pytest.mark.parametrize(
+    ("is_asked", "reply", "mark"), [(False, "12号", "answered"), (False, None, None), (True, "12号", "asked")]
+)
+def test_the_reply_to_a_correction_is_a_new_answer_but_closes_no_question(office, is_asked, reply, mark):
+    office.act("request_correction")
+    if is_asked:
+        office.question()
+    office.do("act_on_case", office.actor, office.number, "correct", reply, None, {}, "*")
+    assert office.case().get("question") == mark
+
+
+def test_an_answer_by_phone_is_not_shown_as_a_visit_to_the_counter(office):
+    office.question()
+    office.do("answer_question", Actor("carol", "hall", channel="hall", roles=("clerk",)), office.number, "12号")
+    for reader in (office.actor, office.dan):
+        shown = office.page(reader).text
+        assert "· 工作人员代录" in shown
+        assert "大厅窗口" not in shown
+
+
 def test_an_open_question_is_a_to_do_at_home_and_at_the_counter(office):
     office.question()
     assert [each["kind"] for each in office.do(list_by_state, office.actor)["waiting"]] == ["question"]
