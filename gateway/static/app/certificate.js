@@ -24,6 +24,8 @@ const asText = async (url) => {
 const keep = async () => {
   const copy = card.cloneNode(true);
   copy.removeAttribute("id");
+  // the copy cannot know whether the certificate is still valid when it is shown
+  copy.querySelector(".govuk-tag")?.remove();
   const photo = copy.querySelector("img");
   if (photo) photo.src = await asText(photo.src);
   const { name, until } = card.dataset;

@@ -107,6 +107,9 @@ def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, peop
         assert drawn is not None
         assert drawn["width"] > 280, "a scanner must be able to read the code from a distance"
         assert drawn["y"] + drawn["height"] < 844, "the code must be visible without scrolling"
+        expect(page.locator(".oh-shown .govuk-tag")).to_have_text(translate("result-status.valid"))
+        page.set_viewport_size({"width": 1366, "height": 650})
+        expect(page.locator(".oh-shown__qr")).to_be_in_viewport(ratio=1)
         code = page.locator(".oh-shown__code .oh-number").inner_text()
         page.goto(f"/verify/{code}")
         expect(page.get_by_text(translate("verify.is-valid"))).to_be_visible()
@@ -180,6 +183,7 @@ def test_a_certificate_is_stored_for_offline_use_until_its_holder_signs_out(brow
         expect(phone.locator("[data-certificates] .oh-shown__code")).to_contain_text(code)
         expect(phone.locator("[data-certificates] .oh-shown__qr svg")).to_be_visible()
         expect(phone.locator("[data-certificates] .oh-shown")).to_contain_text("Status at")
+        expect(phone.locator("[data-certificates] .oh-shown .govuk-tag")).to_have_count(0)
         sign_out_online(phone)
         phone.context.set_offline(True)
         phone.goto("/app/certificates")

@@ -135,6 +135,7 @@ def test_list_of_a_finding_describes_it_and_keeps_it_when_filtered() -> None:
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": None}}
     rpc, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
     page = gateway.get(f"/cases?found={found}", headers={"Accept-Language": "en"}).text
+    assert f'href="/work/mend?month={found[:7]}"' in page
     assert rpc.of("cases.list_cases") == [(None, 20, {"found": found}, {"name": "张三"})]
     assert "November 2026 · a step took too long" in page
     assert f'<input type="hidden" name="found" value="{found}">' in page

@@ -45,4 +45,4 @@ def test_after_the_last_decision_the_worklist_says_what_was_decided() -> None:
     rpc.answers["cases.take_next_work"] = None
     url = gateway.post(SENT_TO, data={"_version": "1", "next": "accept"}).headers["location"]
     accepted = CATALOGUES["en"].office_word("event", "case.accepted")
-    assert re.search(f'role="status">{accepted}: <a [^>]*href="/cases/OH-1"', gateway.get(url, headers=ENGLISH).text)
+    assert re.search(f'role="status">{accepted} · <a [^>]*href="/cases/OH-1"', gateway.get(url, headers=ENGLISH).text)
