@@ -14,6 +14,7 @@ import yaml
 from bench.released.versions import RELEASED
 from contracts import topology
 from onehall.local.state import ROOT
+from contracts.release import GATED_SERVICES
 from tests.chaos.support.load import under_load
 from tests.chaos.support.rolling_upgrade import Rolling, has_history_of, released, today
 from tests.conftest import PORT, STATE
@@ -41,7 +42,8 @@ def test_a_rollback_under_load_loses_and_duplicates_nothing(commit):
         platform.up_servers()
         platform.migrate()
         # only an upgrade that is not finished can be rolled back
-        assert Ledger(platform, {}).query("cases", "DELETE FROM finished_releases RETURNING version")
+        for service in GATED_SERVICES:
+            assert Ledger(platform, {}).query(service, "DELETE FROM finished_releases RETURNING version")
         run_command(platform.environment, "demo", "seed")
         old, new = released(commit, platform), today(platform)
         processes = Rolling(platform, replicas=1)
