@@ -42,6 +42,10 @@ onehall-registry:
   url: the register of persons, https://host; without this Secret nobody rises by it
   client-id: what it knows us by
   client-secret: its secret for that
+onehall-company-registry:
+  url: the company register, https://host; without this Secret only clerks confirm representatives
+  client-id: our client id there
+  client-secret: our secret there
 onehall-evidence: # only where registers of evidence are asked (onehall registry add)
   secrets: by register, what it knows us by, hospital=secret,households=secret
 onehall-files: # with a bucket of Alibaba, Huawei or Tencent set ONEHALL_FILES_BUCKET_IN_HOST=true, too

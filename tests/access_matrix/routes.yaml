@@ -54,6 +54,7 @@ objects:
   data-access: citizen
   report: auditor
   mandate: citizen stranger agent
+  membership: stranger agent
   mandate-request: citizen stranger agent
   subscription: officers program system
   place: signed-in
@@ -149,6 +150,10 @@ routes:
   GET /api/v1/pictures/{matter}/{picture}: {names: message anonymous-rating rating}
 
   POST /api/v1/inbox/{entry}/read: {names: news}
+  GET /api/v1/memberships/{membership}: {names: membership, may: stranger}
+  POST /api/v1/memberships/{membership}/invitations: {names: membership, may: stranger, sends: {person: x, role: handler}}
+  POST /api/v1/memberships/{membership}/accept: {names: membership, may: stranger}
+  DELETE /api/v1/memberships/{membership}: {names: membership, may: stranger, once: true}
   POST /api/v1/mandates/{mandate}/accept: {names: mandate, may: stranger}
   DELETE /api/v1/mandates/{mandate}: {names: mandate, may: citizen stranger, once: true}
 

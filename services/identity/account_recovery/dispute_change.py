@@ -21,6 +21,7 @@ from services.identity.account_recovery import waiting_period
 from services.identity.account_recovery.domain import BY_STAFF
 from services.identity.auth_factors import store as factor_store
 from services.identity.auth_factors.reauthentication import require_fresh_owner
+from services.identity.companies import members
 from services.identity.mandate_requests import store as request_store
 from services.identity.mandates import store as mandate_store
 from services.identity.otp.domain import CHANNEL_OF
@@ -155,6 +156,7 @@ def _end_given(tx: Transaction, subject: str, since: datetime) -> None:
     """End what the account has given others since this time: permissions to act for its owner, and chats that get the
     owner's messages. Like a second factor, the owner can quickly give them again."""
     mandate_store.end_given_since(tx.session, subject, since, Reason.NOT_ME, tx.now)
+    members.remove_invited_since(tx, subject, since)
     request_store.refuse_agreed_since(tx.session, subject, since, tx.now)
     endpoint_store.remove_chats_since(tx.session, subject, since)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import uuid
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from chassis.messaging import outbox
 from contracts import typed
@@ -138,6 +139,17 @@ def review(tx: Transaction, membership: str, keep: bool) -> None:
 def leave_all(tx: Transaction, person: str) -> None:
     for member in _lock_memberships(tx, person):
         remove(tx, member)
+
+
+def remove_invited_since(tx: Transaction, person: str, since: datetime) -> None:
+    """Remove whom this account has invited since a thief may have used it, and whom those have invited."""
+    for own in _lock_memberships(tx, person):
+        suspects = {person}
+        for member in store.list_members(tx.session, own.company, tx.now):
+            if member.offered_by in suspects and member.offered_at > since and member.role != REPRESENTATIVE:
+                remove(tx, member)
+                if not member.is_invitation:
+                    suspects.add(str(member.person))
 
 
 def move_all(tx: Transaction, source: str, account: str) -> None:

@@ -24,6 +24,7 @@ from tests.access_matrix import callers
 from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
 from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.department_objects import OfficeObjects
+from tests.access_matrix.membership_objects import MembershipObjects
 from tests.access_matrix.objects import Objects
 from tests.access_matrix.partner_objects import PartnerObjects
 from tests.access_matrix.personal_objects import PersonalObjects
@@ -76,7 +77,9 @@ def objects(
     of_person = personal(platform, everybody, "citizen", "officer")
     with listening(webhook_ca) as endpoint, closing(of_person) as of_citizen:
         of_partner = PartnerObjects(everybody["partner"])
-        yield Objects(of_citizen, of_partner, OfficeObjects(everybody, endpoint.url, register))
+        yield Objects(
+            of_citizen, MembershipObjects(everybody), of_partner, OfficeObjects(everybody, endpoint.url, register)
+        )
 
 
 @pytest.fixture(

@@ -26,7 +26,10 @@ from services.identity.store import set_name
 from services.identity.web_sessions import counter_visits
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from services.identity.web_sessions.delegation import act_for
+from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
+from tests.support.gateway.openapi_calls import Person, api_document
 from tests.support.identity.companies import NAME, changes_of, new_owner, new_person, run
 from tests.support.identity.oauth_driver import PASSWORD, claims_of, race
 
@@ -251,3 +254,30 @@ def test_a_family_mandate_is_sent_with_the_fields_that_release_4_knows():
     family, handler = (Actor("a", "web", mandate=each) for each in (Mandate("food"), Mandate(items=("food", "sign"))))
     assert fields_of(family)["mandate"] == {"item": "food", "case": None}
     assert Actor.from_dict(fields_of(handler)) == handler
+
+
+def test_whom_a_thief_has_invited_is_removed(driver, owner):
+    earlier, since = owner.add(), driver.now
+    driver.after(hours=1)
+    accomplice = owner.add("manager")
+    driver.after(hours=1)
+    accomplice.add()
+    owner.do(members.remove_invited_since, owner.account.subject, since)
+    assert {each["id"] for each in owner.company()["members"]} == {owner.id, earlier.id}
+
+
+def test_the_api_describes_what_identity_returns(owner):
+    invitation, listed = owner.invite(new_id_number()), owner.do(queries.list_companies, has_register=True)
+    rpc = FakeRpc(
+        list_companies=listed,
+        get_company=owner.company(),
+        invite_member=invitation,
+        confirm_company={"membership": None, "name": NAME},
+        accept_membership=None,
+        end_membership=None,
+    )
+    api, own = Person(make_gateway_client(rpc), Description(api_document())), f"/memberships/{owner.id}"
+    assert (api.get("/memberships"), api.get(own)) == (listed, owner.company())
+    assert api.post(f"{own}/invitations", person="13800138000", role="handler") == {"id": invitation}
+    assert api.post("/companies/confirmations", credit_code="9", name=NAME, address="路")["membership"] is None
+    assert api.send("POST", f"{own}/accept").status_code == api.send("DELETE", own).status_code == 204
