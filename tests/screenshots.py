@@ -39,7 +39,8 @@ SCREENSHOTS = (
     Screenshot("home", "/", None),
     Screenshot("home-signed-in", "/"),
     Screenshot("home-phone", "/", language="zh-Hans", is_phone=True),
-    Screenshot("before-you-start", f"/items/{ITEM}/apply?anew=1"),
+    Screenshot("before-you-start", f"/items/{ITEM}/apply?anew=1", "citizen2"),
+    Screenshot("service", f"/items/{ITEM}"),
     Screenshot("questions-phone", "/drafts/{draft}/questions/all", language="zh-Hans", is_phone=True),
     Screenshot("check-your-answers", "/drafts/{draft}/check"),
     Screenshot("cases", "/cases"),
@@ -53,6 +54,8 @@ SCREENSHOTS = (
     Screenshot("worklist", "/work", "officer"),
     Screenshot("what-to-mend", "/work/mend", "supervisor"),
     Screenshot("officers-case", "/cases/{open}", "officer"),
+    Screenshot("statistics", "/work/statistics", "supervisor"),
+    Screenshot("item-editor", f"/department/items/{ITEM}/questions", "editor", language="zh-Hans"),
 )
 
 
@@ -77,8 +80,9 @@ def _visiting(browser: Browser, base: str, picture: Screenshot) -> Iterator[Page
 
 
 def _save(png: bytes, path: Path) -> None:
-    """Save a page with 128 colours. It looks the same, and the file has half the size."""
-    Image.open(BytesIO(png)).convert("RGB").quantize(128).save(path, optimize=True)
+    """Save a page with 256 colours, which halves the file. The default method would turn small icons grey."""
+    picture = Image.open(BytesIO(png)).convert("RGB")
+    picture.quantize(256, Image.Quantize.MAXCOVERAGE, kmeans=1).save(path, optimize=True)
 
 
 def scanned(*lines: str) -> bytes:
@@ -112,6 +116,13 @@ def file_cases(people: People) -> dict[str, str]:
     return numbers
 
 
+def fill_lists(people: People) -> None:
+    """Give the worklist some rows, and this month's statistics some decisions."""
+    numbers = [people.file("citizen2", "elderly-card").raise_for_status().json()["number"] for _ in range(12)]
+    for number in numbers[6:]:
+        people.close(number)
+
+
 def main() -> None:
     with (
         fresh(Path(os.environ.get("ONEHALL_STATE", "var")) / "pictures", PORT) as platform,
@@ -120,6 +131,7 @@ def main() -> None:
         platform.up()
         people = People(platform)
         numbers = file_cases(people)
+        fill_lists(people)
         people.leave()
         run_command(platform.environment, "demo", "year")
         browser = driver.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
