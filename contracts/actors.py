@@ -68,7 +68,7 @@ class Mandate:
 
     @classmethod
     def from_dict(cls, fields: dict[str, Any]) -> Mandate:
-        return cls(**fields | {"items": tuple(fields.get("items", ()))})
+        return replace(cls(**fields), items=tuple(fields.get("items", ())))
 
     def to_dict(self) -> dict[str, Any]:
         # services of release 0.4 raise an error for the field `items`, even if it is empty

@@ -161,7 +161,6 @@ def make_environment(
         "ONEHALL_LETTERS": "true",
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
-        "ONEHALL_COMPANY_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
         "ONEHALL_SEAL_SECRET": seal_service.SECRET,
@@ -169,6 +168,9 @@ def make_environment(
         # nothing leaves this machine
         "AUTHLIB_INSECURE_TRANSPORT": "1",
     }
+    if uses_private_registry(given):
+        # one process serves both fake registers
+        environment["ONEHALL_COMPANY_REGISTRY_URL"] = environment["ONEHALL_REGISTRY_URL"]
     if uses_private_sms(given):
         environment |= sms_provider.SETTINGS | {"ONEHALL_SMS_URL": f"http://{HOST}:{ports['sms']}"}
     environment |= _broker_urls(ports, secret, given) | _service_urls(ports, secret)

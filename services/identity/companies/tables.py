@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import Boolean, Column, ForeignKey, LargeBinary, Table, Text
+from sqlalchemy import Boolean, Column, ForeignKey, Index, LargeBinary, Table, Text, text
 from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.tables import Moment, Words, metadata
@@ -19,6 +19,7 @@ companies = Table(
     Column("candidate", Text),
     Column("candidate_clerk", Text),
     Column("candidate_at", Moment),
+    Index("companies_by_check", "checked_at"),
 )
 
 company_members = Table(
@@ -39,4 +40,20 @@ company_members = Table(
     Column("accepted_at", Moment),
     Column("ended_at", Moment),
     Column("ended_by", Text),
+    Index("company_members_of_company", "company"),
+    Index("company_members_of_person", "person"),
+    Index("company_members_invited", "named_index", postgresql_where=text("accepted_at IS NULL")),
+    Index(
+        "company_members_once",
+        "company",
+        "person",
+        unique=True,
+        postgresql_where=text("accepted_at IS NOT NULL AND ended_at IS NULL"),
+    ),
+    Index(
+        "company_members_one_representative",
+        "company",
+        unique=True,
+        postgresql_where=text("role = 'representative' AND ended_at IS NULL"),
+    ),
 )

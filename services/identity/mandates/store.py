@@ -8,11 +8,10 @@ from dataclasses import asdict, dataclass, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Text, cast, func, insert, select, update
+from sqlalchemy import Select, Text, cast, func, insert, select, update
 
 from chassis.db.database import Session
 from services.identity import tables as identity_tables
-from services.identity.companies.store import select_conflicts
 from services.identity.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
 from services.identity.mandates.tables import mandates
 
@@ -85,15 +84,13 @@ def has_guardian(session: Session, subject: str, now: datetime) -> bool:
     return session.execute(select(row.id).where(*live).limit(1)).first() is not None
 
 
-def list_principals(session: Session, agent: str, now: datetime) -> list[str]:
-    """Return the people for whom this person may act now: wards first, then by the newest permission. Their
-    companies follow, in the same statement."""
+def select_principals(agent: str, now: datetime) -> Select[Any]:
+    """Select the people for whom this person may act now: wards first, then by the newest permission."""
     row = mandates.c
     live = (row.agent == agent, row.accepted_at.is_not(None), row.ended_at.is_(None), row.ends_at > now)
     found = select(row.principal).where(*live).group_by(row.principal).limit(_MAX_PRINCIPALS)
     is_ward, newest = func.bool_or(row.kind == GUARDIANSHIP), func.max(row.created_at)
-    people = found.order_by(is_ward.desc(), newest.desc(), row.principal)
-    return list(session.execute(people.union_all(select_conflicts(agent, now))).scalars())
+    return found.order_by(is_ward.desc(), newest.desc(), row.principal)
 
 
 def lock_account(session: Session, subject: str) -> None:

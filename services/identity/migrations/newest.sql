@@ -109,7 +109,8 @@ CREATE TABLE accounts (
     large_text boolean,
     paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
     staff_number text,
-    CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3)))
+    CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3))),
+    CONSTRAINT companies_cannot_sign_in CHECK (((NOT starts_with(subject, 'company:'::text)) OR ((password_hash IS NULL) AND (roles = '{}'::text[]))))
 );
 
 CREATE TABLE alembic_version (
@@ -871,9 +872,6 @@ ALTER TABLE ONLY clients
 
 ALTER TABLE ONLY code_factors
     ADD CONSTRAINT code_factors_pkey PRIMARY KEY (subject, kind);
-
-ALTER TABLE accounts
-    ADD CONSTRAINT companies_cannot_sign_in CHECK (((NOT starts_with(subject, 'company:'::text)) OR ((password_hash IS NULL) AND (roles = '{}'::text[])))) NOT VALID;
 
 ALTER TABLE ONLY companies
     ADD CONSTRAINT companies_credit_code_key UNIQUE (credit_code);

@@ -23,8 +23,9 @@ from contracts.events import EvidenceAnswered
 from services.identity.accounts.domain import Account
 from services.identity.assurance import TWO_FACTORS, level_of
 from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
+from services.identity.companies.store import select_conflicts
 from services.identity.encryption import new_secret
-from services.identity.mandates.store import list_principals
+from services.identity.mandates.store import select_principals
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.claims import values_of
 from services.identity.oauth.claims_request import ClaimsRequest
@@ -166,7 +167,7 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
     """
     session, issuer, now = provider.session, provider.issuer, provider.now
     claims = _personal_claims(issuer, client, grantee)
-    if claims["roles"] and (principals := list_principals(session, grantee.account.subject, now)):
+    if claims["roles"] and (principals := _list_represented(session, grantee.account.subject, now)):
         # staff may not work on the cases of people and companies for whom they act
         claims["represents"] = principals
     tokens = _api_token(issuer, client, claims, scope, _Life(now, provider.dpop_jkt))
@@ -334,3 +335,7 @@ def _token_response(access_token: str, scope: str, lifetime: timedelta, token_ty
         "expires_in": int(lifetime.total_seconds()),
         "scope": scope,
     }
+
+
+def _list_represented(session: Session, subject: str, now: datetime) -> list[str]:
+    return list(session.execute(select_principals(subject, now).union_all(select_conflicts(subject, now))).scalars())

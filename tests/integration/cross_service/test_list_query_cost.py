@@ -497,6 +497,7 @@ OF_MANY = {"list_known_facts"}
 """The lists that are tested in `identity/test_query_cost.py`, for many accounts at once."""
 OF_AREAS = {
     *("list_answers", "list_earlier_files"),
+    *("list_companies", "list_company_access_log"),
     *("list_made_requests", "list_asked_requests"),
     *("list_department_items", "list_blank_forms", "list_draft_documents"),
     *("list_staff_for_sheet", "list_invited_staff"),

@@ -8,7 +8,7 @@ from services.identity.tables import metadata
 
 CHASSIS = (
     *("history", "replays", "queue_positions", "event_types", "rate_limits", "schedule", "recently"),
-    *("changes", "process_starts", "queue_dead_letters"),
+    *("changes", "process_starts", "queue_dead_letters", "finished_releases"),
 )
 
 

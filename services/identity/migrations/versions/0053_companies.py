@@ -45,9 +45,9 @@ def upgrade() -> None:
         CREATE UNIQUE INDEX company_members_one_representative ON company_members (company)
             WHERE role = 'representative' AND ended_at IS NULL;
         ALTER TABLE visits ADD COLUMN membership uuid;
-        -- no company exists yet, so the accounts need not be read while their table is locked
+        -- this comes last, because it locks the accounts while it reads them once
         ALTER TABLE accounts ADD CONSTRAINT companies_cannot_sign_in
-            CHECK (NOT starts_with(subject, 'company:') OR password_hash IS NULL AND roles = '{}') NOT VALID
+            CHECK (NOT starts_with(subject, 'company:') OR password_hash IS NULL AND roles = '{}')
         """
     )
 

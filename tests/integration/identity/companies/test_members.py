@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import event, text
 from sqlalchemy.exc import IntegrityError
 
 from contracts.actors import MANDATE, Actor, Mandate
@@ -30,7 +30,7 @@ from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.openapi_calls import Person, api_document
-from tests.support.identity.companies import NAME, changes_of, new_owner, new_person, run
+from tests.support.identity.companies import NAME, changes_of, confirm, new_owner, new_person, run
 from tests.support.identity.oauth_driver import PASSWORD, claims_of, race
 
 pytestmark = pytest.mark.no_retry
@@ -269,15 +269,34 @@ def test_whom_a_thief_has_invited_is_removed(driver, owner):
 def test_the_api_describes_what_identity_returns(owner):
     invitation, listed = owner.invite(new_id_number()), owner.do(queries.list_companies, has_register=True)
     rpc = FakeRpc(
-        list_companies=listed,
-        get_company=owner.company(),
-        invite_member=invitation,
-        confirm_company={"membership": None, "name": NAME},
-        accept_membership=None,
-        end_membership=None,
+        {
+            "identity.list_companies": listed,
+            "identity.get_company": owner.company(),
+            "identity.invite_member": invitation,
+            "identity.confirm_company": {"membership": None, "name": NAME},
+            "identity.accept_membership": None,
+            "identity.end_membership": None,
+        }
     )
     api, own = Person(make_gateway_client(rpc), Description(api_document())), f"/memberships/{owner.id}"
     assert (api.get("/memberships"), api.get(own)) == (listed, owner.company())
     assert api.post(f"{own}/invitations", person="13800138000", role="handler") == {"id": invitation}
     assert api.post("/companies/confirmations", credit_code="9", name=NAME, address="路")["membership"] is None
     assert api.send("POST", f"{own}/accept").status_code == api.send("DELETE", own).status_code == 204
+
+
+def test_more_companies_and_members_take_no_more_statements(driver, owner):
+    def count(tx):
+        statements = []
+        event.listen(tx.session, "before_cursor_execute", lambda *args: statements.append(args))
+        queries.list_companies(tx, has_register=False)
+        queries.get_company(tx, owner.id)
+        queries.list_access_log(tx, owner.id)
+        return len(statements)
+
+    before = owner.do(count)
+    for _ in range(3):
+        owner.add()
+        new_owner(driver).invite(owner.number)
+        confirm(owner, owner.company()["credit_code"])
+    assert owner.do(count) == before > 0

@@ -726,6 +726,7 @@ def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpo
         "authorization_codes",
         "claim_notices",
         "client_sessions",
+        "companies",  # refers to the account of a company, not of a person
         "device_authorizations",
         "logout_notices",
         "pending_sign_ins",

@@ -222,6 +222,7 @@ def test_a_web_session_holds_the_tokens_for_the_browser(web):
         "unreachable": None,
         "age": None,
         "family": [],
+        "companies": [],
     }
 
 
