@@ -84,14 +84,35 @@ class Office(Entry, ContactFields):
     only_issues: NotRequired[bool]
 
 
+class Line(TypedDict):
+    """One queue of a hall. It serves `places` visits of `minutes` at once, of which `bookable` can be booked. Without
+    `departments` and `items` it serves everything, and without `opening` it has the hall's hours."""
+
+    letter: str
+    name: Text
+    minutes: int
+    places: int
+    bookable: int
+    departments: NotRequired[list[str]]
+    items: NotRequired[list[str]]
+    opening: NotRequired[OpeningHours]
+
+
+def most_bookable(places: int) -> int:
+    """At least 30% of a line's places stay for walk-ins."""
+    return places * 7 // 10
+
+
 class Hall(Entry, ContactFields):
     """Without `departments`, all that have an office in the hall's region sit there. Without `map_url`, the link to a
-    map searches for the address."""
+    map searches for the address. With `machine_calls`, the hall's own queue machine issues and calls the numbers."""
 
     region: str
     name: Text
     departments: NotRequired[list[str]]
     map_url: NotRequired[str]
+    lines: NotRequired[list[Line]]
+    machine_calls: NotRequired[bool]
 
 
 class Referral(Entry, ContactFields):

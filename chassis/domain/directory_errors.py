@@ -27,6 +27,37 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "目錄現由 ONEHALL_PLACES_FILE 指定的檔案提供。請先用 onehall city import 匯入該檔案，再移除此設定並重啟。",
         "ONEHALL_PLACES_FILE is set. Import its file with `onehall city import`, then remove the setting and restart.",
     ),
+    "line-letter": (
+        "队列字母须为 A 至 Z 中的一个，且不能与本大厅其他队列相同。",
+        "隊列字母須為 A 至 Z 中的一個，且不能與本大廳其他隊列相同。",
+        "Give each line of the hall its own letter from A to Z.",
+    ),
+    "line-minutes": (
+        "每人办理时长须为 5 至 240 分钟。",
+        "每人辦理時長鬚為 5 至 240 分鐘。",
+        "Enter 5 to 240 minutes for a visit.",
+    ),
+    "line-places": ("同时办理人数须为 1 至 99。", "同時辦理人數須為 1 至 99。", "Enter 1 to 99 visits at once."),
+    "line-bookable": (
+        "可预约人数须为整数，最多为同时办理人数的 70%，其余留给现场取号。",
+        "可預約人數須為整數，最多為同時辦理人數的 70%，其餘留給現場取號。",
+        "Enter a whole number of bookable places, at most 70% of the visits at once.",
+    ),
+    "line-hours": (
+        "请填写大厅的开放时间，或为每个队列填写时间。",
+        "請填寫大廳的開放時間，或為每個隊列填寫時間。",
+        "Enter opening hours for the hall, or for each of its lines.",
+    ),
+    "line-item": (
+        "没有代码为 {value} 的事项，请核对。",
+        "沒有代碼為 {value} 的事項，請核對。",
+        "No service has the code {value}. Check it.",
+    ),
+    "line-upgrade": (
+        "请先运行 onehall upgrade finish 完成升级，再设置队列。",
+        "請先運行 onehall upgrade finish 完成升級，再設置隊列。",
+        "Run `onehall upgrade finish` before you set up lines.",
+    ),
     "required": ("请填写此项。", "請填寫此項。", "Fill this in."),
     "chinese-required": ("请填写简体中文。", "請填寫簡體中文。", "Enter the text in simplified Chinese, too."),
     "invalid": ("此项不能填写这样的内容。", "此項不能填寫這樣的內容。", "This value is not possible here."),

@@ -49,6 +49,8 @@ class Hall:
     contact: Contact = UNKNOWN
     departments: tuple[str, ...] = ()
     is_closed: bool = False
+    lines: dict[str, city.Line] = field(default_factory=dict)
+    machine_calls: bool = False
 
     def hosts(self, department: str) -> bool:
         return not self.is_closed and (not self.departments or department in self.departments)
@@ -117,7 +119,19 @@ class Places:
 def _hall(entry: city.Hall) -> Hall:
     # townships count as a part of their county (`contracts.regions`)
     region, departments = entry["region"][:6], tuple(entry.get("departments", ()))
-    return Hall(entry["code"], region, entry["name"], contact_of(entry), departments, entry.get("closed", False))
+    lines = {line["letter"]: line.copy() for line in entry.get("lines", ())}
+    for line in lines.values():
+        line.setdefault("opening", entry.get("opening", {"periods": []}))
+    return Hall(
+        entry["code"],
+        region,
+        entry["name"],
+        contact_of(entry),
+        departments,
+        entry.get("closed", False),
+        lines,
+        entry.get("machine_calls", False),
+    )
 
 
 def _office(entry: city.Office) -> Office:

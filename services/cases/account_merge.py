@@ -21,6 +21,7 @@ from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.drafts.commands import schedule_expiry_after_merge
+from services.cases.halls import retention as tickets
 
 RECHECK: Final = "accounts.joined-again"
 """The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""
@@ -104,6 +105,7 @@ def merge_again(session: Session, due: Due) -> None:
 def _merge(session: Session, previous: str, account: str) -> list[tuple[str, str]]:
     """Move the rows of the previous account to the other one. Return the number and the item of each case."""
     params = {"former": previous, "account": account}
+    tickets.merge_accounts(session, previous, account)
     drafts = session.execute(_DRAFTS, params).all()
     session.execute(_HANDOVERS, params | {"drafts": [draft for draft, _ in drafts]})
     joint = session.execute(_JOINT, params).scalars().all()

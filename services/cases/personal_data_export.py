@@ -10,12 +10,14 @@ from chassis.domain.case_responses import HistoryEntry
 from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
+from contracts.tickets import OwnTicket
 from services.cases import store
 from services.cases.case_number import is_case_number
 from services.cases.drafts import store as draft_store
 from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.drafts.views import listed_view
 from services.cases.evidence.draft_cleanup import end_of_drafts
+from services.cases.halls import retention as tickets
 from services.cases.joint_parts import store as joint
 from services.cases.overview import store as overview
 from services.cases.transaction import Transaction
@@ -50,13 +52,20 @@ def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
     ]
 
 
+def get_own_tickets(tx: Transaction) -> list[OwnTicket]:
+    """Return the caller's bookings, and their tickets of the last 30 days."""
+    _require_themselves(tx.actor)
+    return tickets.export(tx.session, tx.actor.subject)
+
+
 def discard_own_drafts(tx: Transaction) -> None:
     """Delete all drafts of a person whose account is closed, and the list of recommendations that they do not want to
-    see.
+    see. Cancel their bookings.
 
     Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
+    tickets.forget_account(tx.session, tx.actor.subject)
     end_of_drafts(tx.session, tx.actor.subject)
     draft_store.delete_all(tx.session, tx.actor.subject)
     overview.forget(tx.session, tx.actor.subject)

@@ -52,6 +52,7 @@ from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
+from services.cases.halls.service import TicketEntrypoints
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
 from services.cases.item_editing.service import ItemEditingEntrypoints
@@ -115,6 +116,7 @@ class CasesService(
     StatisticsEntrypoints,
     SystemEntrypoints,
     SecondOfficerEntrypoints,
+    TicketEntrypoints,
     UndoEntrypoints,
     WebhookEntrypoints,
 ):
@@ -359,6 +361,7 @@ class CasesService(
 
     list_own_cases = rpc_in_transaction(personal_data_export.list_own_cases)
     list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
+    get_own_tickets = rpc_in_transaction(personal_data_export.get_own_tickets)
     list_own_waiting = rpc_in_transaction(personal_data_export.list_own_waiting)
     discard_own_drafts = rpc_in_transaction(personal_data_export.discard_own_drafts)
 

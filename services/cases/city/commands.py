@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db import change_log
-from contracts.city import KINDS, ChangeResult, Directory, DirectoryChange, EntryDifference, InUse, Site
+from chassis.db import change_log, finished_releases
+from contracts.city import KINDS, ChangeResult, Directory, DirectoryChange, EntryDifference, EntryError, InUse, Site
 from contracts.errors import Fault, InvalidInput, TextChanged
 from services.cases.catalogue import store as catalogue_store
 from services.cases.city import changes, directory_rules, site_rules, store, usage
@@ -46,12 +46,32 @@ def change_directory(
         if conflict := next((each for each in differences if (each["kind"], each["code"]) in since), None):
             raise TextChanged("directory", f"{conflict['kind']}/{conflict['code']}", version.revision)
     errors += directory_rules.errors_between(before, after, differences)
+    errors += _errors_of_lines(editing, before, after)
     errors += usage.errors_of_deletions(editing, after, differences, in_use)
     errors = list({(each["kind"], each["code"], each["field"], str(each["values"])): each for each in errors}.values())
     if errors or dry_run or not differences:
         return {"revision": version.revision, "differences": differences, "errors": errors}
     saved = save_directory(editing, version, after, differences, in_use)
     return {"revision": saved, "differences": differences, "errors": []}
+
+
+def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> list[EntryError]:
+    """Check new and changed lines against what is outside the directory."""
+    had = {hall["code"]: hall.get("lines", []) for hall in before["halls"]}
+    new = [
+        (hall["code"], line)
+        for hall in after["halls"]
+        for line in hall.get("lines", ())
+        if line not in had.get(hall["code"], ())
+    ]
+    if new and not finished_releases.is_finished(editing.session, "0.5"):
+        return [directory_rules.error("halls", code, "lines", "line-upgrade") for code, _ in new]
+    return [
+        directory_rules.error("halls", code, "lines", "line-item", value=item)
+        for code, line in new
+        for item in line.get("items", ())
+        if item not in editing.catalogue
+    ]
 
 
 def save_directory(

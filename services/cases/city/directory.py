@@ -26,6 +26,22 @@ _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}
 """The third district of the demo's guides. The shipped file cannot have it, because upgraded platforms show that."""
 _DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
+_ALWAYS: Final[OpeningHours] = {
+    "periods": [
+        {"days": [1, 2, 3, 4, 5, 6, 7], "times": [["00:00", "24:00"]]},
+        {"days": "holidays", "times": [["00:00", "24:00"]]},
+    ]
+}
+_DEMO_LINES: Final = (
+    # never closes, so that the demo can be tried at any hour
+    {"letter": "A", "name": {"zh-Hans": "综合服务", "en": "All services"}, "opening": _ALWAYS},
+    {
+        "letter": "B",
+        "name": {"zh-Hans": "社保医保", "en": "Social and medical insurance"},
+        "departments": ["human-resources", "medical-insurance"],
+    },
+    {"letter": "C", "name": {"zh-Hans": "企业开办", "en": "Businesses"}, "departments": ["market-regulation"]},
+)
 
 
 def entered(version: Version, file: Path | None) -> Directory:
@@ -41,6 +57,9 @@ def of_demo() -> Directory:
     for entry in (*directory["offices"], *directory["halls"], *directory["referrals"]):
         if entry.pop("hours", None):
             entry["opening"] = deepcopy(_DEMO_HOURS)
+    directory["halls"][0]["lines"] = [
+        {"minutes": 15, "places": 5, "bookable": 3, **deepcopy(line)} for line in _DEMO_LINES
+    ]
     departments = [{"code": code, "name": department_codes.name_of(code)} for code in _DEMO_DEPARTMENTS]
     return with_implied(directory | {"departments": texts.without_derived(departments)}, {})
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 from chassis.domain import places_file, service_referrals
 from contracts.city import KINDS, MAX_ENTRIES, Directory, EntryDifference, EntryError, Kind, office_code
 from contracts.near_miss import Spellings, folded
-from services.cases.city import fields
+from services.cases.city import fields, line_rules
 from services.cases.city.changes import Entries, by_code
 from services.cases.city.fields import Cleaner, InvalidField
 
@@ -42,6 +42,8 @@ _FIELDS: Final[dict[Kind, dict[str, Cleaner]]] = {
         "name": _NAME,
         "departments": fields.words(MAX_ENTRIES["departments"], 64),
         "map_url": fields.url,
+        "lines": line_rules.cleaned,
+        "machine_calls": fields.flag,
         **_CONTACT,
     },
     "referrals": {
@@ -142,7 +144,11 @@ class _Check:
         ]
         new_departments = (each for each in entry.get("departments", ()) if each not in old.get("departments", ()))
         references += [("departments", "departments", each) for each in new_departments]
+        new_lines = [line for line in entry.get("lines", ()) if line not in old.get("lines", ())]
+        references += [("lines", "departments", each) for line in new_lines for each in line.get("departments", ())]
         faults = [(name, self._reference_fault(of, wanted, entry)) for name, of, wanted in references]
+        if "opening" not in entry and any("opening" not in line for line in entry.get("lines", ())):
+            faults.append(("opening", InvalidField("line-hours")))
         if kind == "offices" and not any(fault for _, fault in faults) and {"department", "region"} <= set(entry):
             faults.append(_office_fault(entry))
         if kind in ("departments", "halls"):

@@ -398,6 +398,15 @@ CREATE TABLE counted_answers (
     hashes text[] NOT NULL
 );
 
+CREATE TABLE counters (
+    hall text NOT NULL,
+    day date NOT NULL,
+    number integer NOT NULL,
+    clerk text NOT NULL,
+    lines text[] NOT NULL,
+    ticket uuid
+);
+
 CREATE TABLE decision_figures (
     department text NOT NULL,
     month date NOT NULL,
@@ -638,6 +647,15 @@ CREATE TABLE former_filters (
     agreement uuid,
     until bigint,
     changed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE hall_days (
+    hall text NOT NULL,
+    day date NOT NULL,
+    version integer DEFAULT 1 NOT NULL,
+    numbers jsonb DEFAULT '{}'::jsonb NOT NULL,
+    calls jsonb DEFAULT '{}'::jsonb NOT NULL,
+    closed boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE history (
@@ -1123,6 +1141,32 @@ CREATE TABLE system_choices (
     system text NOT NULL
 );
 
+CREATE TABLE tickets (
+    id uuid NOT NULL,
+    hall text NOT NULL,
+    line text NOT NULL,
+    day date NOT NULL,
+    state text NOT NULL,
+    number text,
+    starts_at timestamp with time zone,
+    code text,
+    account text,
+    item text,
+    draft text,
+    case_number text,
+    priority boolean DEFAULT false NOT NULL,
+    counter integer,
+    calls integer DEFAULT 0 NOT NULL,
+    has_returned boolean DEFAULT false NOT NULL,
+    booked_at timestamp with time zone,
+    arrived_at timestamp with time zone,
+    called_at timestamp with time zone,
+    serving_at timestamp with time zone,
+    ended_at timestamp with time zone,
+    machine_key text,
+    revision integer DEFAULT 0 NOT NULL
+);
+
 CREATE TABLE unique_checks (
     item text NOT NULL,
     fields text NOT NULL,
@@ -1189,7 +1233,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0097');
+INSERT INTO alembic_version VALUES ('0098');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1281,6 +1325,12 @@ ALTER TABLE ONLY city_versions
 ALTER TABLE ONLY counted_answers
     ADD CONSTRAINT counted_answers_pkey PRIMARY KEY (number);
 
+ALTER TABLE ONLY counters
+    ADD CONSTRAINT counters_hall_day_clerk_key UNIQUE (hall, day, clerk);
+
+ALTER TABLE ONLY counters
+    ADD CONSTRAINT counters_pkey PRIMARY KEY (hall, day, number);
+
 ALTER TABLE ONLY decision_figures
     ADD CONSTRAINT decision_figures_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);
 
@@ -1349,6 +1399,9 @@ ALTER TABLE ONLY finished_releases
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY hall_days
+    ADD CONSTRAINT hall_days_pkey PRIMARY KEY (hall, day);
 
 ALTER TABLE ONLY imported_guides
     ADD CONSTRAINT imported_guides_pkey PRIMARY KEY (code);
@@ -1502,6 +1555,15 @@ ALTER TABLE ONLY subscriptions
 
 ALTER TABLE ONLY system_choices
     ADD CONSTRAINT system_choices_pkey PRIMARY KEY (item);
+
+ALTER TABLE ONLY tickets
+    ADD CONSTRAINT tickets_code_key UNIQUE (code);
+
+ALTER TABLE ONLY tickets
+    ADD CONSTRAINT tickets_hall_day_machine_key_key UNIQUE (hall, day, machine_key);
+
+ALTER TABLE ONLY tickets
+    ADD CONSTRAINT tickets_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY unique_checks
     ADD CONSTRAINT unique_checks_pkey PRIMARY KEY (item);
@@ -1673,6 +1735,12 @@ CREATE UNIQUE INDEX subscriptions_name ON subscriptions USING btree (owner, name
 CREATE INDEX subscriptions_of_owner ON subscriptions USING btree (owner, name, created_at);
 
 CREATE INDEX subscriptions_to_end ON subscriptions USING btree (ends_at) WHERE (ended_at IS NULL);
+
+CREATE INDEX tickets_of_account ON tickets USING btree (account) WHERE (account IS NOT NULL);
+
+CREATE INDEX tickets_of_day ON tickets USING btree (hall, day, state);
+
+CREATE UNIQUE INDEX tickets_one_booking ON tickets USING btree (account, hall, line) WHERE (state = 'booked'::text);
 
 CREATE INDEX webhook_attempts_of ON webhook_attempts USING btree (subscription, id);
 

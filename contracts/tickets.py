@@ -1,0 +1,51 @@
+"""The responses and limits of the queue in a hall."""
+
+from typing import Final, TypedDict
+
+MAX_COUNTER: Final = 999
+
+
+class TicketView(TypedDict):
+    """Has nothing about the person. `ahead` and the estimated `minutes` are 0 unless the ticket is waiting."""
+
+    id: str
+    hall: str
+    line: str
+    number: str | None
+    state: str
+    counter: int | None
+    ahead: int
+    minutes: int
+
+
+class QueuedTicket(TypedDict):
+    id: str
+    line: str
+    number: str
+    state: str
+    priority: bool
+    is_booked: bool
+    calls: int
+
+
+class QueueView(TypedDict):
+    """What a clerk sees. `waiting` counts by line, `upcoming` are the first in calling order, and `missed` may still
+    return."""
+
+    counter: int | None
+    lines: list[str]
+    ticket: QueuedTicket | None
+    waiting: dict[str, int]
+    upcoming: list[QueuedTicket]
+    missed: list[QueuedTicket]
+
+
+class OwnTicket(TypedDict):
+    hall: str
+    line: str
+    day: str
+    starts_at: str | None
+    number: str | None
+    state: str
+    item: str | None
+    priority: bool

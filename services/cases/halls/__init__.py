@@ -1,0 +1,1 @@
+"""The queue in a hall: lines, tickets, counters and bookings."""

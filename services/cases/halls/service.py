@@ -1,0 +1,29 @@
+"""The entrypoints of tickets and counters."""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
+from chassis.runtime.timer import on_due
+from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.halls import counters, retention, store, tickets
+
+
+class TicketEntrypoints(CasesBase):
+    take_ticket = rpc_in_transaction(tickets.take_ticket)
+    set_ticket_priority = rpc_in_transaction(tickets.set_priority)
+    return_ticket = rpc_in_transaction(tickets.return_ticket)
+    get_queue = rpc_in_transaction(counters.get_queue)
+    choose_counter = rpc_in_transaction(counters.choose_counter)
+    call_next = rpc_in_transaction(counters.call_next)
+    call_again = rpc_in_transaction(counters.call_again)
+    finish_ticket = rpc_in_transaction(counters.finish_ticket)
+    begin_serving = rpc_in_transaction(counters.begin_serving)
+
+    @on_due(store.DAY_END)
+    def on_hall_day_over(self, session: Session, due: Due) -> None:
+        retention.end_day(session, due)
+
+    @on_due(retention.ANONYMIZE)
+    def on_ticket_retention_over(self, session: Session, due: Due) -> None:
+        retention.anonymize_day(session, due)

@@ -1,0 +1,149 @@
+"""The tables of the queue. Whoever changes a ticket or a counter first locks the hall's day (`lock_day`)."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import asdict, dataclass, field, replace
+from datetime import date, datetime, timedelta
+from typing import Any, Final
+
+from sqlalchemy import Boolean, Column, ColumnElement, Date, DateTime, Integer, MetaData, Table, Text, Uuid, select
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, insert
+
+from chassis.db import job_scheduler
+from chassis.db.database import Session
+from chassis.domain.working_days import start_of
+
+DAY_END: Final = "hall-day-end"
+
+_metadata = MetaData()
+hall_days = Table(
+    "hall_days",
+    _metadata,
+    Column("hall", Text, primary_key=True),
+    Column("day", Date, primary_key=True),
+    Column("version", Integer),
+    Column("numbers", JSONB),
+    Column("calls", JSONB),
+    Column("closed", Boolean),
+)
+tickets = Table(
+    "tickets",
+    _metadata,
+    Column("id", Uuid(as_uuid=False), primary_key=True),
+    Column("day", Date),
+    *(Column(name, Text) for name in ("hall", "line", "state", "number", "code", "machine_key")),
+    *(Column(name, Text) for name in ("account", "item", "draft", "case_number")),
+    *(Column(name, Boolean) for name in ("priority", "has_returned")),
+    *(Column(name, Integer) for name in ("counter", "calls", "revision")),
+    *(
+        Column(f"{name}_at", DateTime(timezone=True))
+        for name in ("starts", "booked", "arrived", "called", "serving", "ended")
+    ),
+)
+counters = Table(
+    "counters",
+    _metadata,
+    Column("hall", Text, primary_key=True),
+    Column("day", Date, primary_key=True),
+    Column("number", Integer, primary_key=True),
+    Column("clerk", Text),
+    Column("lines", ARRAY(Text)),
+    Column("ticket", Uuid(as_uuid=False)),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Day:
+    """`numbers` and `calls` count, by line, the tickets that were issued and called."""
+
+    hall: str
+    day: date
+    version: int
+    numbers: dict[str, int]
+    calls: dict[str, int]
+    closed: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ticket:
+    """A booking, which has `starts_at`, or a walk-in. Both get their `number` on arrival.
+
+    `state` is booked, waiting, called, serving, served, missed, cancelled or lapsed.
+    """
+
+    id: str = field(default_factory=lambda: str(uuid.uuid4()))
+    hall: str
+    line: str
+    day: date
+    state: str
+    number: str | None = None
+    starts_at: datetime | None = None
+    code: str | None = None
+    account: str | None = None
+    item: str | None = None
+    draft: str | None = None
+    case_number: str | None = None
+    priority: bool = False
+    counter: int | None = None
+    calls: int = 0
+    has_returned: bool = False
+    booked_at: datetime | None = None
+    arrived_at: datetime | None = None
+    called_at: datetime | None = None
+    serving_at: datetime | None = None
+    ended_at: datetime | None = None
+    machine_key: str | None = None
+    revision: int = 0
+
+
+_LOCK = (
+    insert(hall_days)
+    .on_conflict_do_update(index_elements=["hall", "day"], set_={"version": hall_days.c.version + 1})
+    .returning(hall_days)
+)
+
+
+def lock_day(session: Session, hall: str, day: date) -> Day:
+    """Lock a hall's day and increment its version. The first lock schedules the day's end."""
+    locked = Day(*session.execute(_LOCK, {"hall": hall, "day": day}).one())
+    if locked.version == 1:
+        data = {"hall": hall, "day": day.isoformat()}
+        job_scheduler.at(session, start_of(day + timedelta(days=1)), DAY_END, f"{hall} {day}", data)
+    return locked
+
+
+def save_counts(session: Session, day: Day) -> None:
+    this_day = hall_days.update().filter_by(hall=day.hall, day=day.day)
+    session.execute(this_day.values(numbers=day.numbers, calls=day.calls))
+
+
+def calls_of(session: Session, hall: str, day: date) -> dict[str, int]:
+    return session.execute(select(hall_days.c.calls).filter_by(hall=hall, day=day)).scalar() or {}
+
+
+def add(session: Session, ticket: Ticket) -> Ticket:
+    session.execute(tickets.insert(), asdict(ticket))
+    return ticket
+
+
+def change(session: Session, ticket: Ticket, **values: Any) -> Ticket:
+    session.execute(tickets.update().filter_by(id=ticket.id).values(values))
+    return replace(ticket, **values)
+
+
+def find(session: Session, *where: ColumnElement[bool]) -> list[Ticket]:
+    return [Ticket(**row) for row in session.execute(select(tickets).where(*where)).mappings()]
+
+
+def get(session: Session, ticket: str) -> Ticket | None:
+    try:
+        key = str(uuid.UUID(ticket))
+    except ValueError:
+        return None
+    return next(iter(find(session, tickets.c.id == key)), None)
+
+
+def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]:
+    in_states = [tickets.c.state.in_(states)] if states else []
+    return find(session, tickets.c.hall == hall, tickets.c.day == day, *in_states)
