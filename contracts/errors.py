@@ -55,6 +55,12 @@ ELSEWHERE = "elsewhere"
 """An argument of `NotPermitted`: another department or region handles the case."""
 
 
+PERSONS_ONLY = "persons-only"
+"""An argument of `NotPermitted`: companies cannot apply for this item."""
+
+DEREGISTERED = "deregistered"
+"""An argument of `NotPermitted`: the company is deregistered, so it cannot apply."""
+
 OWN_CASE = "own-case"
 """An argument of `NotPermitted`: the officer is a guardian or an agent of the applicant, so a colleague has to act."""
 

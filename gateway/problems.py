@@ -38,6 +38,8 @@ CROSS_SITE = Problem(403, "cross-site")
 OPENED_BY_ANOTHER = Problem(409, "opened-by-another")
 HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
 OWN_CASE = Problem(403, "own-case")
+PERSONS_ONLY = Problem(403, "persons-only")
+DEREGISTERED = Problem(403, "deregistered")
 TOO_LARGE = Problem(413, "too-large")
 URL_TOO_LONG = Problem(414, "address-too-long")
 HEADERS_TOO_LARGE = Problem(431, "headers-too-large")
@@ -151,8 +153,11 @@ def problem_of(error: Exception) -> Problem:
     is."""
     if isinstance(error, errors.NotPermitted) and errors.ELSEWHERE in error.args:
         return HANDLED_ELSEWHERE
-    if isinstance(error, errors.NotPermitted) and errors.OWN_CASE in error.args:
-        return OWN_CASE
+    if isinstance(error, errors.NotPermitted):
+        reasons = {errors.OWN_CASE: OWN_CASE, errors.PERSONS_ONLY: PERSONS_ONLY, errors.DEREGISTERED: DEREGISTERED}
+        for reason, problem in reasons.items():
+            if reason in error.args:
+                return problem
     return next((PROBLEM_OF_ERROR[kind] for kind in type(error).__mro__ if kind in PROBLEM_OF_ERROR), INTERNAL)
 
 

@@ -19,6 +19,7 @@ _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
 _TEMPLATES: Final = {
     "limited-company": {"department": "market-regulation"},
+    "restaurant-licence": {"department": "market-regulation"},
     "road-occupation": {"department": "market-regulation", "authority": "public-security"},
     "veteran-allowance": {"department": "civil-affairs"},
 }

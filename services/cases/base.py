@@ -75,6 +75,9 @@ class CasesBase(RegionalService):
         with self.database.transaction() as session:
             opened = self._transaction(session, self.actor, lambda: catalogue)
             known = id_number or (dict(account["documents"]).get(ID_NUMBER) if account else None)
+            if account and (company := account.get("company")):
+                # the account's documents are the handler's, whose records must not get into the company's case
+                known = company["credit_code"]
             yield replace(opened, id_number=known, account=account)
 
     @contextmanager

@@ -15,11 +15,12 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import Actor
+from contracts.actors import Actor, is_company
 from contracts.errors import NotFound
 from services.cases.workflow import roles
 
 _PARTNER_QUOTA_FACTOR: Final = 100
+_COMPANY_QUOTA_FACTOR: Final = 10
 
 # this advisory lock keeps a draft from being created while it is filed; the statement after the lock sees what others
 # committed while it waited
@@ -32,6 +33,8 @@ _HOLD = text(
 
 def quota_factor_of(filer: str) -> int:
     """Return how many times more drafts and files somebody may have than a person. A partner files for many people."""
+    if is_company(filer):
+        return _COMPANY_QUOTA_FACTOR
     return _PARTNER_QUOTA_FACTOR if roles.is_filer(filer) else 1
 
 

@@ -145,7 +145,7 @@ def get_version(tx: Transaction, number: str) -> int:
     This shows no data, so the access is not logged.
     """
     case = _require_visible(tx, number).case
-    if not tx.actor.is_for_another:
+    if tx.actor.speaks_for_applicant:
         return case.sequence
     return int(readable(store.load_history(tx.session, number), tx.actor)[-1].sequence)
 

@@ -99,7 +99,7 @@ def readable(history: Iterable[Any], actor: Actor) -> list[Any]:
     counter: otherwise people would have to think of their next visit before they rate. What clerks read in their own
     name is in the citizen's access log.
     """
-    hides_ratings = actor.is_for_another or is_partner(actor)
+    hides_ratings = not actor.speaks_for_applicant or is_partner(actor)
     return [entry for entry in history if not (hides_ratings and tells_opinion(entry.event))]
 
 

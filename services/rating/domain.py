@@ -64,7 +64,7 @@ def require_ratable(case: Mapping[str, Any], actor: Actor) -> RatedCase:
     if not actor.subject or case.get("applicant") != actor.subject:
         raise NotFound("case", case.get("number"))
     # a rating that somebody else enters for a citizen would be worthless
-    if actor.act is not None:
+    if not actor.speaks_for_applicant:
         raise NotPermitted("rate")
     if case["status"] != "closed":
         raise CaseNotClosed(case["number"])
@@ -99,7 +99,7 @@ def may_see(actor: Actor, department: str, region: str, applicant: str) -> bool:
     # opinions are personal, so nobody who acts for the author may read them; that includes the clerk at a counter,
     # because people would otherwise have to think of their next visit before they rate
     if actor.is_for_another:
-        return False
+        return actor.speaks_for_applicant and actor.subject == applicant and actor.mandate is None
     if actor.subject == applicant or actor.has_role("clerk"):
         return True
     return actor.has_role("officer") and is_competent(actor, department, region)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any, Final
 
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
@@ -23,7 +24,9 @@ MAX_NUMBERS: Final = 100
 
 def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
-    if rating is None or not domain.may_see(tx.actor, rating.department, rating.region, rating.applicant):
+    is_covered = rating and tx.actor.is_company and tx.actor.mandate and tx.actor.mandate.covers(rating.item or "")
+    reader = replace(tx.actor, mandate=None) if is_covered else tx.actor
+    if rating is None or not domain.may_see(reader, rating.department, rating.region, rating.applicant):
         raise NotFound("rating", number)
     access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
@@ -41,12 +44,14 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
     The fields of each case show the rating of the closed case. `encounters` has the ratings of other times when the
     caller was served, if there are any.
     """
-    if not tx.actor.subject or tx.actor.act is not None:
+    if not tx.actor.subject or not tx.actor.speaks_for_applicant:
         raise NotPermitted("list_own_ratings")
     if len(numbers) > MAX_NUMBERS:
         raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MAX_NUMBERS)])
     named = [number for number in numbers if domain.is_name(number)]
     ratings = encounters.list_own(tx.session, tx.actor.subject, named)
+    if mandate := tx.actor.mandate:
+        ratings = [rating for rating in ratings if mandate.covers(rating.item or "")]
     pictures = list_of_opinions(tx.session, [rating.id for rating in ratings])
     found: dict[str, dict[str, Any]] = {}
     for rating in ratings:

@@ -61,7 +61,7 @@ async def stream_updates(
         return Response(SESSION_ENDED, media_type=MEDIA_TYPE)
     listeners: Listeners = page.request.app.state.listeners
     try:
-        listener = listeners.add(number, page.visitor.secret, known, is_for_another=page.actor.is_for_another)
+        listener = listeners.add(number, page.visitor.secret, known, is_for_another=not page.actor.speaks_for_applicant)
     except TooManyListeners:
         return Response(status_code=429, headers={"Retry-After": "60"})
     try:

@@ -30,6 +30,7 @@ KINDS: Final = {
 KNOWN: Final = (
     *("somebody-else", "name", "identity-document", "id-number", "phone", "mail", "birth-date", "address"),
     *("registered-address", "postal-address", "postal-code", "here-since", "employer", "bank", "bank-account"),
+    *("company-name", "credit-code", "company-address", "representative"),
 )
 _OF_ANY_KIND: Final = ("title", "hint", "optional", "if")
 _INPUTS: Final[dict[str, Kind]] = {

@@ -19,6 +19,7 @@ _ADVISERS: Final = Prepared(
         CASE WHEN department = :department THEN name END AS name,
         CASE WHEN department = :department THEN username END AS username
     FROM case_staff WHERE NOT is_system AND starts_with(:region, area) AND seen_at > :since
+        AND split_part(:excluded, ' ', 1) <> ALL (string_to_array(represents, ' '))
         AND subject <> ALL (string_to_array(:excluded, ' ')) AND subject <> :me AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))

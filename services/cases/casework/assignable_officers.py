@@ -42,14 +42,16 @@ _WRITE_CACHE_KEY: Final = "noted_staff"
 _SEE = with_next(
     text(
         """
-    INSERT INTO case_staff (subject, department, area, seen_at)
-    SELECT :subject, :department, :area, :now
+    INSERT INTO case_staff (subject, department, area, seen_at, represents)
+    SELECT :subject, :department, :area, :now, :represents
     WHERE NOT EXISTS (
         SELECT FROM case_staff
         WHERE subject = :subject AND department = :department AND area = :area AND seen_at > :lately
+            AND represents = :represents
     )
     ON CONFLICT (subject) DO UPDATE
-    SET department = excluded.department, area = excluded.area, seen_at = excluded.seen_at
+    SET department = excluded.department, area = excluded.area, seen_at = excluded.seen_at,
+        represents = excluded.represents
     """
     )
 )
@@ -70,6 +72,7 @@ _CALL = with_next(
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
 _ASSIGNABLE = """
     FROM case_staff WHERE department = :department AND starts_with(:region, area) AND seen_at > :since
+        AND split_part(:excluded, ' ', 1) <> ALL (string_to_array(represents, ' '))
         AND subject <> ALL (string_to_array(:excluded, ' ')) AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
@@ -126,6 +129,7 @@ def remember(tx: Transaction) -> None:
         remember_system(tx)
     elif _is_colleague(tx.actor):
         who = {"subject": tx.actor.subject, "department": str(tx.actor.department), "area": area_of(tx.actor) or ""}
+        who["represents"] = " ".join(sorted(tx.actor.represents))
         if not _is_recently_written(tx, "post", tuple(who.values())):
             tx.session.execute(_SEE, who | {"now": tx.now, "lately": tx.now - _SEEN_UPDATE_INTERVAL})
 

@@ -47,7 +47,7 @@ def release_cases(tx: Transaction, account: str) -> None:
 
 def release_own_cases(tx: Transaction) -> None:
     """Release the actor's cases that count as their own, because they represent the applicant. Only their token says
-    so, so a colleague can assign such a case to them."""
+    so, so a colleague can assign such a case to them until their next request."""
     if not tx.actor.represents:
         return
     for seen, _ in store.list_assigned(tx.session, tx.actor.subject):

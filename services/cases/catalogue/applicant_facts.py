@@ -33,7 +33,17 @@ ADDRESS: Final = "address"
 POSTAL_ADDRESS: Final = "postal-address"
 POSTAL_CODE: Final = "postal-code"
 
-FOR_EVERY_CLIENT: Final = frozenset(
+COMPANY_NAME: Final = "company-name"
+CREDIT_CODE: Final = "credit-code"
+OF_COMPANY: Final = {
+    COMPANY_NAME: "name",
+    CREDIT_CODE: "credit_code",
+    "company-address": "address",
+    "representative": "representative",
+}
+"""The facts about a company, with their keys in `CompanyFacts`. In its forms, all other facts are about the handler."""
+
+FOR_EVERY_CLIENT: Final = frozenset(OF_COMPANY).union(
     {NAME, MAIL, ADDRESS, POSTAL_ADDRESS, POSTAL_CODE, "registered-address", "here-since", "employer"}
 )
 """The facts that API clients of other organisations may receive. They have to ask the person for all other facts."""
@@ -67,6 +77,8 @@ def of_account(account: Mapping[str, Any]) -> Iterator[Known]:
         POSTAL_ADDRESS: address,
         POSTAL_CODE: postal.get("postal_code") if is_here else None,
     }
+    if company := account.get("company"):
+        values |= {fact: company[key] for fact, key in OF_COMPANY.items()}
     yield Known(ACCOUNT, {fact: value for fact, value in values.items() if value})
     for kind, number in account.get("documents", ()):
         born = birth_date(kind, number)

@@ -13,6 +13,7 @@ from contracts.id_numbers import id_number
 from services.cases import validation
 from services.cases.evidence_comparison import Method
 
+CREDIT_CODE: Final = "credit_code"
 ID_NUMBER: Final = "id_number"
 """The search key of documents that are found by the ID number of their holder."""
 

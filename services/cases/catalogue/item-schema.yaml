@@ -603,6 +603,10 @@ $defs:
           - postal-code
           - here-since
           - employer
+          - company-name
+          - credit-code
+          - company-address
+          - representative
           - bank
           - bank-account
           # a question about another person, where it could be taken for one about the applicant

@@ -58,7 +58,7 @@ def names_in(description: Mapping[str, Any]) -> Iterator[str]:
     for name in description.get("result", {}).get("fields", ()):
         field = answers.get(name)
         is_text = field and kind_of(field) in ("text", "long-text", "code") and not field.keys() & {"const", "format"}
-        if is_text and field.get("x-known", "name") == "name":
+        if is_text and field.get("x-known", "name") in ("name", "company-name"):
             yield name
 
 

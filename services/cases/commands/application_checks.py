@@ -103,6 +103,7 @@ def require_offered(
         raise ItemIsJoint(item.code) if item.is_joint else NotFound("joint item", item.code)
     if not item.is_online:
         raise ItemNotOnline(item.code)
+    roles.require_audience(actor, item.description["audience"])
     roles.require_assurance(actor, item.assurance)
     if application.item_version in (None, item.version):
         return item

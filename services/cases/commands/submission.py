@@ -28,6 +28,7 @@ from services.cases.prefilling.own_id import is_identified
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, unused_view
+from services.cases.workflow import roles
 from services.cases.workflow.case import Case
 
 
@@ -40,6 +41,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     `revision` is the one of the draft with the same answers, if there is one. Raise `DraftChanged` if there is a newer
     one.
     """
+    roles.require_registered(tx.account)
     item, draft = filing.item, filing.draft
     if draft is None and (draft := draft_access.parse_id(filing.idempotency_key)):
         draft_access.block_creation(tx.session, draft)

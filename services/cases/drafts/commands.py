@@ -89,6 +89,7 @@ def begin_draft(
     `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
     With `is_ahead`, fields are filled in even if the form will only show them after other answers.
     """
+    roles.require_registered(account)
     given = require_object(form or {})
     found = known_answers(tx, item, account, given, is_ahead=is_ahead)
     answers = {name: value for name, (value, _) in found.items()}
@@ -102,6 +103,7 @@ def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None) -
         raise NotFound("draft", draft_id)
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
+    roles.require_audience(applicant, offered.description["audience"])
     known = draft_access.require_id(draft_id)
     draft_count = store.lock_and_count(tx.session, known, applicant.subject)
     if base != 0 or store.is_filed(tx.session, known, applicant.subject):

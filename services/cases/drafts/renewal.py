@@ -94,7 +94,12 @@ def _answers(
         for name, value in _fitting(answered, offered.form.questions, before.questions).items()
     }
     own = list(applicant_facts.of_account(account))
-    if applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
+    if tx.actor.is_company:
+        # another handler may have filled in the earlier form
+        marks = {name: field.get(applicant_facts.MARK) for name, field in form["properties"].items()}
+        found = {name: each for name, each in found.items() if marks[name] in (None, applicant_facts.SOMEBODY_ELSE)}
+        found |= fill(offered, own, {}, None)
+    elif applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
         found |= fill(offered, own, {}, _OFTEN_CHANGED)
     asked = offered.form.asked({name: value for name, (value, _) in found.items()})
     return {name: (asked[name], source) for name, (_, source) in found.items() if name in asked}

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from services.cases.catalogue.evidence_kinds import ID_NUMBER, names_holders
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, names_holders
 from services.cases.catalogue.model import Catalogue
 from services.cases.evidence import domain, invalidation_on_form_change, joint_sharing, source_answers, store
 from services.cases.evidence.domain import Content, Evidence, Source
@@ -158,6 +158,10 @@ def _is_about_applicant(tx: Transaction, source: Source, form: Mapping[str, Any]
     the applicant."""
     if tx.id_number is None:
         return False
+    if tx.actor.is_company:
+        # a company's number is its credit code
+        is_by_code = CREDIT_CODE in source.keys and ID_NUMBER not in source.keys
+        return is_by_code and form.get(source.keys[CREDIT_CODE]) == tx.id_number
     if ID_NUMBER in source.keys:
         return bool(form.get(source.keys[ID_NUMBER]) == tx.id_number)
     return names_holders(source.paper)

@@ -44,7 +44,8 @@ def is_source(tx: Transaction, evidence: Evidence) -> bool:
 
     Nobody answers about themselves. An officer of a region's hall answers only for cases of that region.
     """
-    if source_of(tx.actor) != (evidence.source_kind, evidence.source) or tx.actor.subject == evidence.applicant:
+    is_own = evidence.applicant in (tx.actor.subject, *tx.actor.represents)
+    if is_own or source_of(tx.actor) != (evidence.source_kind, evidence.source):
         return False
     if domain.is_shared(evidence) or not evidence.number:
         # the request was made for another part of the joint case, or for a draft, and only registers answer for drafts

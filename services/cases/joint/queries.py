@@ -29,9 +29,9 @@ def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> 
     if not tx.actor.subject or roles.is_api_client(tx.actor):
         raise NotPermitted("list_joint_cases")
     size, before = require_limit(limit), decode(cursor, is_case_number)
-    # a mandate is for one item or one case; a mandate for a single case shows no joint cases
-    item = tx.actor.mandate.item or "" if tx.actor.mandate else None
-    rows = store.list_of(tx.session, tx.actor.subject, item, before, size + 1)
+    # a mandate for a single case shows no joint cases
+    items = list(tx.actor.mandate.all_items) if tx.actor.mandate else None
+    rows = store.list_of(tx.session, tx.actor.subject, items, before, size + 1)
     parts = store.parts_of(tx.session, [joint.number for joint in rows[:size]])
     return page(
         rows,

@@ -64,7 +64,8 @@ _FILED = text(
 )
 _LIST = text(
     f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE applicant = :applicant"  # noqa: S608
-    " AND (CAST(:before AS text) IS NULL OR number < :before) AND (CAST(:item AS text) IS NULL OR item = :item)"
+    " AND (CAST(:before AS text) IS NULL OR number < :before)"
+    " AND (CAST(:items AS text[]) IS NULL OR item = ANY (:items))"
     " ORDER BY number DESC LIMIT :limit"
 )
 _PARTS = text(
@@ -163,9 +164,11 @@ def load_filed(session: Session, applicant: str, key: str | None) -> tuple[Joint
     return None if row is None else (JointCase(*row[:-1]), bytes.fromhex(row[-1]))
 
 
-def list_of(session: Session, applicant: str, item: str | None, before: str | None, limit: int) -> list[JointCase]:
+def list_of(
+    session: Session, applicant: str, items: list[str] | None, before: str | None, limit: int
+) -> list[JointCase]:
     """List the applicant's joint cases, the newest first."""
-    values = {"applicant": applicant, "item": item, "before": before, "limit": limit}
+    values = {"applicant": applicant, "items": items, "before": before, "limit": limit}
     return [JointCase(*row) for row in session.execute(_LIST, values)]
 
 

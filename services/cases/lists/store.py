@@ -86,6 +86,8 @@ class Scope:
     columns: Mapping[str, str]
     me: str
     area: str | None = None
+    items: tuple[str, ...] = ()
+    """The items to which a mandate limits the reader, if any."""
 
     @property
     def department(self) -> str | None:
@@ -254,6 +256,7 @@ def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list
     clauses = _equalities(filters) | _choices(filters)
     clauses["channel"] = "channel = :channel" if filters.channel else ""
     clauses["area"] = in_area() if scope.area else ""
+    clauses["covered"] = "item = ANY (CAST(:covered AS text[]))" if scope.items else ""
     clauses["found"] = list_filter.condition(scope.department) if filters.found else ""
     clauses["region"] = "starts_with(region, :region)" if filters.region else ""
     values: dict[str, Any] = {f"own_{name}": value for name, value in scope.columns.items()}
@@ -262,7 +265,7 @@ def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list
     values |= {"channel": filters.channel, "handler": filters.handler, "stage": filters.stage}
     values |= {"assignee": filters.assignee, "today": filters.today}
     day, number = _parse_position(filters, after)
-    values |= {"me": scope.me, "after": number, "after_day": day, "area": scope.area}
+    values |= {"me": scope.me, "after": number, "after_day": day, "area": scope.area, "covered": list(scope.items)}
     values |= list_filter.values_of(filters.found) if filters.found else {}
     values["region"] = significant(filters.region) if filters.region else None
     # a case number begins with the date of its filing

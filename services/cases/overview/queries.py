@@ -13,6 +13,7 @@ from contracts.errors import NotPermitted
 from services.cases import draft_access
 from services.cases.catalogue import districts
 from services.cases.catalogue.model import Catalogue
+from services.cases.draft_access import quota_factor_of
 from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.drafts.views import named_in
 from services.cases.joint import queries as joint
@@ -87,7 +88,7 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
         today=today,
         until=today + timedelta(days=MAX_RENEWAL_DAYS),
         max_waiting=MAX_WAITING,
-        max_drafts=MAX_DRAFTS,
+        max_drafts=MAX_DRAFTS * quota_factor_of(tx.actor.subject),
         max_under_way=under_way + 1,
     )
 
@@ -97,7 +98,7 @@ def whose_of(actor: Actor) -> Scope:
     if not actor.subject or roles.is_api_client(actor):
         raise NotPermitted("get_overview")
     mandate = actor.mandate
-    return Scope(actor.subject, mandate.item, mandate.case) if mandate else Scope(actor.subject)
+    return Scope(actor.subject, mandate.all_items, mandate.case) if mandate else Scope(actor.subject)
 
 
 def _is_oneself(actor: Actor) -> bool:
@@ -126,7 +127,7 @@ def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
     `on` in each entry is the last day, or for a result the day on which it was issued.
     """
     waiting = [*_awaited(tx, found), *_ready(tx, found), *begun(tx, found)]
-    if whose.number is None and whose.item is None:
+    if whose.number is None and not whose.items:
         waiting += [*_unseen(tx, found), *_ending(tx, found)]
     return domain.in_order(waiting)
 

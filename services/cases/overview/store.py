@@ -39,7 +39,7 @@ _IS_AWAITED: Final = (
 )
 # an agent with a mandate only sees the item or the case that the mandate covers
 _MINE: Final = (
-    "applicant = :applicant AND (CAST(:item AS text) IS NULL OR item = :item)"
+    "applicant = :applicant AND (CAST(:covered AS text[]) IS NULL OR item = ANY (:covered))"
     " AND (CAST(:number AS text) IS NULL OR number = :number)"
 )
 _AWAITED: Final = f"""
@@ -62,7 +62,8 @@ _READY: Final = f"""
     FROM results r JOIN cases c ON c.number = r.number
     WHERE r.holder = :applicant AND r.issued_at > :since AND r.status = 'valid' AND r.decision = 'approved'
         AND c.status = 'closed' AND c.delivered_by IS NULL
-        AND (CAST(:item AS text) IS NULL OR c.item = :item) AND (CAST(:number AS text) IS NULL OR c.number = :number)
+        AND (CAST(:covered AS text[]) IS NULL OR c.item = ANY (:covered))
+        AND (CAST(:number AS text) IS NULL OR c.number = :number)
     ORDER BY r.issued_at DESC, r.id LIMIT :max_waiting
 """  # noqa: S608
 # a certificate whose holder has applied again needs no reminder
@@ -119,15 +120,15 @@ _FORGET: Final = text("DELETE FROM declined_offers WHERE subject = :subject")
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """The person whose cases are read. For an agent, `item` or `number` limits them to what the mandate covers."""
+    """The person whose cases are read. For an agent, `items` or `number` limits them to what the mandate covers."""
 
     applicant: str
-    item: str | None = None
+    items: tuple[str, ...] = ()
     number: str | None = None
 
     @property
-    def values(self) -> dict[str, str | None]:
-        return {"applicant": self.applicant, "item": self.item, "number": self.number}
+    def values(self) -> dict[str, object]:
+        return {"applicant": self.applicant, "covered": list(self.items) or None, "number": self.number}
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,11 +7,12 @@ This module uses no clock and no database.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any, Final
 
 from contracts import typed
 from contracts.identity_documents import birth_date, recognized
-from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, PHONE
+from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, OF_COMPANY, PHONE
 from services.cases.evidence_comparison import Method, Simplify, is_same
 
 IsSame = Callable[[str, Mapping[str, Any], Simplify], bool | None]
@@ -59,7 +60,13 @@ def _is_mail(answer: str, account: Mapping[str, Any], _: Simplify) -> bool | Non
     return answer.casefold() == account["email"].casefold() if account.get("email") else None
 
 
+def _is_of_company(key: str, answer: str, account: Mapping[str, Any], simplify: Simplify) -> bool | None:
+    known = (account.get("company") or {}).get(key)
+    return is_same(answer, known, Method.NAME, simplify) if known else None
+
+
 _COMPARED: Final[Mapping[str, IsSame]] = {
+    **{fact: partial(_is_of_company, key) for fact, key in OF_COMPANY.items()},
     NAME: _is_name,
     ID_NUMBER: _is_document,
     BIRTH_DATE: _is_birth_date,

@@ -53,7 +53,9 @@ def known_answers(
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     own = list(applicant_facts.of_account(account or {}))
-    stated = [each for each in _stated(tx, applicant.subject) if applicant_facts.is_about(each, own)]
+    # a company's earlier forms have the personal data of other handlers
+    earlier = () if applicant.is_company else _stated(tx, applicant.subject)
+    stated = [each for each in earlier if applicant_facts.is_about(each, own)]
     allowed = None if tx.actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
     found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
     if found:

@@ -8,7 +8,7 @@ from typing import Any, Final
 from chassis.db import rate_limits
 from chassis.domain.case_responses import CaseView
 from contracts import typed
-from contracts.actors import OWN_CLIENTS, Actor
+from contracts.actors import OWN_CLIENTS, Actor, is_company
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
 from services.cases import contact_details
 from services.cases import store as case_store
@@ -75,7 +75,7 @@ def _find(
     if PROGRESS_IP in exceeded:
         return _too_many(exceeded)
     for case, access in store.find(tx.session, numbers):
-        if is_right(case.number, access.renewals) and access.is_open:
+        if is_right(case.number, access.renewals) and access.is_open and not is_company(case.applicant):
             rate_limits.refund(tx.session, [bucket for bucket in buckets if bucket.rule not in exceeded])
             return case
     return _too_many(exceeded) if exceeded else NotFound("progress")
@@ -174,7 +174,9 @@ def is_applicants(actor: Actor, applicant: str) -> bool:
     """Return whether the actor is the applicant, directly or at a counter.
 
     An agent must not get the code, because it would still work after their mandate has ended. Third-party API clients
-    do not get it either.
+    and companies do not get it either.
     """
+    if actor.is_company:
+        return False
     at_counter = actor.act is None or actor.channel == "hall"
     return actor.subject == applicant and at_counter and actor.mandate is None and actor.client in OWN_CLIENTS

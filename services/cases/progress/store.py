@@ -25,6 +25,7 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from contracts.actors import COMPANY_PREFIX
 from services.cases.attachments.store import document_in, is_unsent
 from services.cases.casework.staff_names import DISAMBIGUATED_NAME
 from services.cases.progress.codes import Access
@@ -43,12 +44,13 @@ progress_access = Table(
 _ACCESS = (func.coalesce(progress_access.c.renewals, 0), func.coalesce(progress_access.c.is_open, literal(True)))
 _CASE = tuple(cases.c[field.name] for field in fields(Case))
 _JOINED = cases.outerjoin(progress_access)
-_LOAD_ACCESS = Prepared(
-    "progress_access_of_case", "SELECT renewals, is_open FROM progress_access WHERE number = :number"
+# a company's case has no code and no link, because they would still work for somebody who has left the company
+_ACCESS_OF = (
+    f"coalesce(renewals, 0) AS renewals, coalesce(is_open, true) AND NOT starts_with(applicant, '{COMPANY_PREFIX}')"
+    " AS is_open FROM cases LEFT JOIN progress_access USING (number)"
 )
-_LIST_ACCESS = Prepared(
-    "progress_access_of_cases", "SELECT number, renewals, is_open FROM progress_access WHERE number = ANY (:numbers)"
-)
+_LOAD_ACCESS = Prepared("progress_access_of_case", f"SELECT {_ACCESS_OF} WHERE number = :number")
+_LIST_ACCESS = Prepared("progress_access_of_cases", f"SELECT number, {_ACCESS_OF} WHERE number = ANY (:numbers)")
 _ENDS = text(
     "SELECT number, valid_until, status <> 'valid' AS is_replaced FROM results"
     " WHERE number = ANY (:numbers) AND (status = 'valid' OR end_reason = 'renewed') ORDER BY number, serial"

@@ -7,7 +7,9 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
 
+from contracts.actors import is_company
 from contracts.questions import decimals
+from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
 from services.cases.cross_region.contacts import contacts_of_case
@@ -121,7 +123,7 @@ def verified_view(
     """
     return _public(result, item, day, issuer) | {
         "fields": _fields(content, item, is_public=True),
-        "holder": masked(content.named),
+        "holder": _company_name(result, content, item) or masked(content.named),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # a gateway of the previous release reads this field
         "end_reason": None,
@@ -185,3 +187,11 @@ def _name(result: Result, item: ServiceItem) -> dict[str, str]:
 
 def _time(at: datetime | None) -> str | None:
     return time_view(at) if at else None
+
+
+def _company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
+    """Return the name of the company that holds the result. Unlike a person's, it is public."""
+    if not is_company(result.holder):
+        return None
+    stated = applicant_facts.of_answers(applicant_facts.CERTIFICATE, item.description["form"], content.fields)
+    return stated.facts.get(applicant_facts.COMPANY_NAME)

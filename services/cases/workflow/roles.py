@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from contracts import regions
 from contracts.actors import Actor
-from contracts.errors import ASSIGNMENT, OWN_CASE, NotFound, NotPermitted, StepUpRequired
+from contracts.errors import ASSIGNMENT, DEREGISTERED, OWN_CASE, PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import ADVISER, CITIZEN, CLERK, COUNTER, ENDED, OFFICER, PARTNER, PROGRAM, STAFF
 
@@ -113,6 +115,17 @@ def require_mandate_for(actor: Actor, item: str) -> None:
     """Check that the agent's mandate covers this item. A mandate for one case allows no new filing."""
     if actor.mandate is not None and not actor.mandate.covers(item):
         raise NotPermitted("submit_case")
+
+
+def require_audience(actor: Actor, audience: str) -> None:
+    """Keep companies from items for persons. Persons may file any item, for example to found a company."""
+    if actor.is_company and audience == "individual":
+        raise NotPermitted("submit_case", PERSONS_ONLY)
+
+
+def require_registered(account: Mapping[str, Any] | None) -> None:
+    if account and (company := account.get("company")) and company["is_deregistered"]:
+        raise NotPermitted("submit_case", DEREGISTERED)
 
 
 def is_own(actor: Actor, case: Case) -> bool:

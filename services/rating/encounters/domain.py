@@ -88,7 +88,7 @@ def require_rater(shown: Mapping[str, Any], actor: Actor) -> str | None:
     if not actor.subject or shown["applicant"] != actor.subject:
         raise NotFound("case", shown["number"])
     # a rating by somebody who acts for the person would be worthless
-    if actor.act is not None or actor.mandate is not None:
+    if not actor.speaks_for_applicant:
         raise NotPermitted("rate")
     return actor.subject
 

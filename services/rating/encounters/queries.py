@@ -39,8 +39,10 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     else it looks as if it was not rated.
     """
     actor, number, applicant = tx.actor, shown["number"], shown["applicant"]
-    is_own = not shown["is_by_code"] and actor.subject == applicant and actor.act is None and actor.mandate is None
-    may_see_ratings = not shown["is_by_code"] and may_see(actor, shown["department"], shown["region"], applicant)
+    is_own = not shown["is_by_code"] and actor.subject == applicant and actor.speaks_for_applicant
+    may_see_ratings = is_own or (
+        not shown["is_by_code"] and may_see(actor, shown["department"], shown["region"], applicant)
+    )
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:
         access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"])

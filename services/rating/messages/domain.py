@@ -156,9 +156,9 @@ def _is_left(action: str, ticket: Ticket, message: Message) -> bool:
 
 
 def require_writer(actor: Actor) -> str:
-    """Return the account of the writer of a message. People can write only for themselves, and API clients cannot write
-    at all. Raise `NotPermitted` for them."""
-    if not actor.subject or actor.act is not None or actor.subject == actor.client:
+    """Return the account of the writer of a message. People can write only for themselves or their company. Raise
+    `NotPermitted` for API clients, and for handlers of named services, who must not read the company's messages."""
+    if not actor.subject or not actor.speaks_for_applicant or actor.mandate or actor.subject == actor.client:
         raise NotPermitted("write_message")
     return actor.subject
 

@@ -38,7 +38,7 @@ def begin(tx: Transaction) -> dict[str, Any]:
     """Begin the upload of a picture. Return its id and which files are accepted. The gateway calls this before it
     receives the first byte. It then stores the bytes, and calls `complete`."""
     actor = tx.actor
-    if actor.act is not None or (actor.subject and actor.subject == actor.client):
+    if not actor.speaks_for_applicant or (actor.subject and actor.subject == actor.client):
         # opinions and questions are personal, so nobody can add pictures for somebody else
         raise NotPermitted("add_picture")
     sender = actor.subject or rate_limits.client_network(request_context.client_ip.get() or "")

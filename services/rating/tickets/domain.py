@@ -133,7 +133,9 @@ def parties_of(actor: Actor, ticket: Ticket) -> frozenset[str]:
     Somebody who acts for the person who asked has none, because opinions are personal. If staff have written the
     message or given the rating themselves, they have only the role `ASKER`.
     """
-    if actor.act is not None or not actor.subject or actor.subject == actor.client:
+    if not actor.speaks_for_applicant or not actor.subject or actor.subject == actor.client:
+        return frozenset()
+    if (actor.mandate and not actor.mandate.covers(ticket.item or "")) or ticket.asker in actor.represents:
         return frozenset()
     if ticket.asker == actor.subject:
         return frozenset({ASKER})

@@ -15,7 +15,13 @@ from chassis.domain import department_codes, material_names
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.source.joint import with_proposal
 from services.cases.catalogue.source.patches import merge_patch, restore_spelling
-from services.cases.catalogue.source.questions import compile_condition, compile_form, compile_questions, defaults
+from services.cases.catalogue.source.questions import (
+    company_questions,
+    compile_condition,
+    compile_form,
+    compile_questions,
+    defaults,
+)
 from services.cases.catalogue.source.steps import compile_steps, is_plain
 from services.cases.catalogue.source.texts import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
@@ -118,12 +124,15 @@ def _expand_short_forms(item: Description, source: Source) -> None:
 def _result(source: Source, code: str) -> dict[str, Any]:
     written = source.get("result", {})
     has_own_form = "form" in source or source.get("applicant") is False
+    company = company_questions(source)
+    is_company_alone = "company_name" in company and not company["company_name"].get("optional")
+    holder = [*company, *(() if is_company_alone else ("full_name", "id_document", "id_number"))]
     result = {
         "code": f"{code}-result" if re.fullmatch("[a-z0-9-]{2,57}", code) else f"result-{_hash(code)}",
         "name": defaults()["texts"]["decision"],
         "form": "decision",
         "electronic": False,
-        **({} if has_own_form else {"fields": ["full_name", "id_document", "id_number"]}),
+        **({} if has_own_form else {"fields": holder}),
         **({"name": written} if isinstance(written, str) else written),
     }
     result.pop("shared", None)

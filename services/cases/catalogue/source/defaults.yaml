@@ -7,6 +7,8 @@ item:
   cross_region: {scope: city}
 texts:
   applicant: {zh-Hans: 申请人, en: About you}
+  company: {zh-Hans: 企业信息, zh-Hant: 企業資料, en: About the company}
+  handler: {zh-Hans: 经办人, en: About you}
   situation: {zh-Hans: 您要办哪一种, en: What you apply for}
   free: {zh-Hans: 不收费, en: No fee}
   decision: {zh-Hans: 准予办理决定书, zh-Hant: 准予辦理決定書, en: Decision of approval}
@@ -87,6 +89,10 @@ more_of_applicant:
   employer: {title: {zh-Hans: 工作单位, en: Employer}, known: employer}
   bank: {title: {zh-Hans: 开户银行, en: Bank}, known: bank}
   bank_account: {title: {zh-Hans: 银行账号, zh-Hant: 銀行帳號, en: Account number}, kind: bank-account, known: bank-account}
+  company_name: {title: {zh-Hans: 企业名称, en: Name of the company}, known: company-name, example: 示例餐饮有限公司}
+  credit_code: {title: {zh-Hans: 统一社会信用代码, en: Unified social credit code}, kind: credit-code, known: credit-code}
+  company_address: {title: {zh-Hans: 企业住所, en: Address of the company}, known: company-address, max: 200, example: 幸福路5号}
+  representative: {title: {zh-Hans: 法定代表人, en: Legal representative}, known: representative, example: 王建国}
 # of a source without `asks`
 remark:
   title: {zh-Hans: 补充说明, en: Anything to add}

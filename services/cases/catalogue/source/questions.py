@@ -13,6 +13,7 @@ from chassis.domain.shipped_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
 from contracts.questions import DEFAULT_ROWS, Form, decimals, situations
 from contracts.questions.question import DECIMALS
+from services.cases.catalogue.applicant_facts import OF_COMPANY
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
 from services.cases.catalogue.source.texts import in_all_languages, translated, with_note
@@ -79,7 +80,25 @@ def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
     if source.get("applicant") is False:
         return {}
     more = {name: defaults()["more_of_applicant"][name] for name in source.get("applicant", ())}
-    return {**defaults()["applicant"], **more}
+    return {**defaults()["applicant"], **more, **company_questions(source)}
+
+
+def company_questions(source: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the questions about the company: those that `applicant` names, and all for an imported business service.
+
+    They are optional unless the item names them and is for organisations alone, because a person may have no company.
+    """
+    if source.get("applicant") is False:
+        return {}
+    audience, named = source.get("audience"), source.get("applicant", ())
+    is_business = audience == "organisation" or (audience == "any" and "营业执照" in str(source.get("documents")))
+    taken = {name for section in source.get("asks", {}).values() for name in section or ()}
+    return {
+        name: question if name in named and audience == "organisation" else question | {"optional": True}
+        for name, question in defaults()["more_of_applicant"].items()
+        if question["known"] in OF_COMPANY
+        and (name in named or (is_business and "generated" in source and name not in taken))
+    }
 
 
 def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
@@ -87,6 +106,10 @@ def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
     asks = {title: expand(each) for title, each in source.get("asks", {}).items()}
     standard = applicant_questions(source)
     first = [(title, standard | asks.pop(title["zh-Hans"], {}))] if standard else []
+    if source.get("audience") == "organisation" and (company := company_questions(source)):
+        personal = first[0][1]
+        texts = defaults()["texts"]
+        first = [(texts["company"], {name: personal.pop(name) for name in company}), (texts["handler"], personal)]
     if "asks" not in source:
         return [*first, (remark["title"], remark["asks"])]
     return [*first, *((translated(title, source), each) for title, each in asks.items() if each)]

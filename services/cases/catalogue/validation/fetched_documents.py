@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from services.cases.catalogue.evidence_kinds import ID_NUMBER, all_kinds, names_holders
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, all_kinds, names_holders
 from services.cases.catalogue.validation.error_messages import localize
 
 
@@ -20,7 +20,8 @@ def errors_of(
     The fields that these rules name in the fetched document are checked only if all accepted documents are described
     kinds of evidence. A document that another item issues has the fields of that item's form.
     """
-    if document.get("keys") and ID_NUMBER not in document["keys"] and not all(map(names_holders, document["proofs"])):
+    keys = document.get("keys")
+    if keys and {ID_NUMBER, CREDIT_CODE}.isdisjoint(keys) and not all(map(names_holders, document["proofs"])):
         yield f"{json_path}.keys", localize("evidence-holder")
     compared: Mapping[str, str] = document.get("compare", {})
     for name in sorted(set(compared) - set(description.get("form", {}).get("properties", {}))):

@@ -18,6 +18,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of
+from contracts.actors import is_company
 from contracts.errors import NotFound
 from contracts.events import CaseApproved, CaseRefused
 from services.cases.reports.fairness.domain import Sums, groups_of
@@ -41,7 +42,7 @@ _DECIDED = text(
             split_part(routing_key, '.', 3) AS department, split_part(routing_key, '.', 4) AS region
         FROM outbox WHERE position > :begin AND position <= :end
     )
-    SELECT decided.*, item, item_version, channel, submitted_at, form, EXISTS (
+    SELECT decided.*, item, item_version, channel, submitted_at, applicant, form, EXISTS (
         SELECT FROM case_history former WHERE former.number = decided.number AND former.sequence < decided.sequence
             AND former.event = 'case.correction-requested'
     ) AS is_corrected
@@ -111,6 +112,9 @@ def load(session: Session, values: Mapping[str, Any], present: date) -> list[tup
 
 
 def _groups_of(tx: Transaction, row: Row[Any]) -> list[tuple[str, str]]:
+    if is_company(row.applicant):
+        # the personal answers are those of a handler
+        return []
     try:
         item = tx.item(row.item, row.item_version)
     except NotFound:

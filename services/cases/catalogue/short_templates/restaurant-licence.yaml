@@ -1,0 +1,20 @@
+name: {zh-Hans: 餐饮企业经营许可, en: Food licence for a restaurant company}
+summary: 企业开餐馆、饮品店或者食堂，开业前要取得许可。许可证归企业所有。
+kind: licence
+audience: organisation
+promised_days: 5
+statutory_days: 10
+fee: 0
+legal_basis: 《中华人民共和国食品安全法》
+applicant: [company_name, credit_code, company_address, representative]
+asks:
+  经营场所:
+    premises: {title: {zh-Hans: 经营场所地址, en: Address of the premises}, max: 200, example: 幸福路8号}
+documents:
+  layout: {name: {zh-Hans: 经营场所布局图, en: Floor plan of the premises}}
+result:
+  name: {zh-Hans: 食品经营许可证, en: Food business licence}
+  form: certificate
+  electronic: true
+  valid_years: 5
+  fields: [company_name, credit_code, representative, premises]
