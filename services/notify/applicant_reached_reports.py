@@ -23,7 +23,7 @@ BATCH: Final = 100
 
 # The latest request of a case and its reminders count together, and the newest of these messages has the result. It is
 # pending while a message may still arrive, but for one day at most. A notice on an extra channel may never be seen.
-# Deliveries are deleted after some time, which does not change a result
+# Deliveries are deleted after some time, which does not change a result. A company is reached if any member is
 _CHANGED = text(
     """
     SELECT CAST(newest.id AS text) AS id, newest.number, result.reach
@@ -41,14 +41,19 @@ _CHANGED = text(
                 OR newest.answer_by <= current_date THEN 'unreached'
             ELSE 'pending'
         END AS reach
-        FROM messages AS m
+        FROM messages AS own
+        JOIN messages AS m ON m.event_id = own.event_id AND (m.id = own.id OR starts_with(own.recipient, 'company:'))
         LEFT JOIN deliveries AS d ON d.event_id = m.event_id AND d.recipient = m.recipient
             AND d.channel <> ALL (CAST(:extra AS text[]))
-        WHERE m.recipient = newest.recipient AND m.number = newest.number AND m.event = ANY (CAST(:asking AS text[]))
+        WHERE own.recipient = newest.recipient AND own.number = newest.number
+          AND m.event = ANY (CAST(:asking AS text[]))
           AND m.at >= coalesce(times.requested_at, '-infinity')
     ) AS result
     WHERE newest.answer_by >= current_date - 1 AND newest.event = ANY (CAST(:asking AS text[]))
-      AND newest.at = times.last_at
+      AND newest.at = times.last_at AND NOT EXISTS (
+          SELECT FROM messages WHERE event_id = newest.event_id AND id <> newest.id
+              AND starts_with(recipient, 'company:')
+      )
       AND result.reach IS DISTINCT FROM newest.reach
     ORDER BY newest.answer_by, newest.id LIMIT :batch
     """

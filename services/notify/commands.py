@@ -37,7 +37,7 @@ from contracts.events import (
     SecurityChanged,
     WorkShared,
 )
-from services.notify import store
+from services.notify import companies, store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
@@ -80,7 +80,7 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     about = (event.applicant, envelope.time, event.number, item)
     text_key, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
     message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
-    store.add_notification(session, message, NOTIFICATION_CHANNELS)
+    companies.add_notification(session, message, NOTIFICATION_CHANNELS)
 
 
 def _revocation(event: CaseEvent) -> str | None:
@@ -113,7 +113,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
     problem is solved."""
     event = envelope.data
     if isinstance(event, RaterEvent):
-        store.add_notification(
+        companies.add_notification(
             session, store.Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS
         )
         return
@@ -123,7 +123,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
         # the citizen has ended it themselves, or has not answered in time
         return
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, event.number, event.item)
-    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def notify_of_draft(session: Session, envelope: Envelope) -> None:
@@ -133,7 +133,7 @@ def notify_of_draft(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no draft")
     successor = event.successor if isinstance(event, DraftItemWithdrawn) and event.successor != "-" else None
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, successor, event.item)
-    store.add_notification(session, notice, DEFAULT_CHANNELS)
+    companies.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
 def notify_of_item(session: Session, envelope: Envelope) -> None:
@@ -142,7 +142,7 @@ def notify_of_item(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ApplyNow):
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
-    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def remind(session: Session, envelope: Envelope) -> None:
@@ -151,7 +151,7 @@ def remind(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ReminderEvent):
         raise TypeError(f"{envelope.type} is no reminder")
     about = (event.applicant, envelope.time, event.number, event.item)
-    store.add_notification(
+    companies.add_notification(
         session, store.Notice(envelope.id, envelope.type, *about, answer_by=_answer_by(envelope)), NOTIFICATION_CHANNELS
     )
 
@@ -181,7 +181,7 @@ def notify_writer(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, MessageEvent):
         raise TypeError(f"{envelope.type} is about no message")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, event.message)
-    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def welcome(session: Session, envelope: Envelope) -> None:

@@ -19,6 +19,7 @@ from contracts.envelope import Envelope
 from services.notify import (
     applicant_reached_reports,
     commands,
+    companies,
     delivery_receipts,
     delivery_tracking,
     inbox_threads,
@@ -134,6 +135,15 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @on_event("accounts.joined", "applicant.joined", at_once=True)
     def on_joined(self, session: Session, envelope: Envelope) -> None:
         commands.join_recipient(session, envelope)
+
+    @on_event("company.members-changed", at_once=True)
+    def on_company_members_changed(self, session: Session, envelope: Envelope) -> None:
+        companies.follow_members(session, envelope)
+
+    @rpc
+    def get_waiting_by_company(self) -> dict[str, int]:
+        with self.database.transaction() as session:
+            return companies.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
 
     @on_event("code.issued", at_once=True)
     def on_code_issued(self, session: Session, envelope: Envelope) -> None:

@@ -177,7 +177,8 @@ _ADD_NOTIFICATION = Prepared(
         ON CONFLICT DO NOTHING
     )
     INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, correlation_id)
-    SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event, :recipient, channel, :number, :item, :department,
+    SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event,
+        CASE WHEN channel = ANY (:by_hand) THEN :letters_to ELSE :recipient END, channel, :number, :item, :department,
         :correlation_id
     FROM used WHERE channel <> 'inbox'
     ON CONFLICT DO NOTHING
@@ -186,7 +187,7 @@ _ADD_NOTIFICATION = Prepared(
 )
 
 
-def add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
+def add_notification(session: Session, notice: Notice, channels: Sequence[str], letters_to: str | None = None) -> bool:
     """Add a message to a person's inbox, and a pending delivery for each of `channels` on which they want this topic.
     Return whether there are new deliveries.
 
@@ -207,7 +208,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
         "correlation_id": request_context.correlation_id.get(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
-    values = row | about | traits | {"channels": list(channels)}
+    values = row | about | traits | {"channels": list(channels), "letters_to": letters_to or notice.recipient}
     added = _ADD_NOTIFICATION.execute(session, values).scalars().all()
     if preference_store.LISTED_MAIL in added:
         # at the end and in order, because two transactions that notify the same people could otherwise wait for each

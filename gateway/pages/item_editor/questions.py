@@ -21,7 +21,10 @@ GROUPS: Final = {
 MAX_PASTED: Final = 120
 """Each pasted question gets a field to confirm its kind, and a post has at most 200."""
 _MAX_TRANSLATED_CHOICES: Final = 30
-_FACTS: Final = ("birth_date", "address", "registered_address", "email", "employer", "bank", "bank_account")
+_FACTS: Final = (
+    *("birth_date", "address", "registered_address", "email", "employer", "bank", "bank_account"),
+    *("company_name", "credit_code", "company_address", "representative"),
+)
 _ALWAYS_ASKED: Final = ("姓名", "证件号码", "身份证号", "身份证号码", "联系电话")
 _CONFIRM: Final = "confirm"
 _SECTION: Final = "申请信息"

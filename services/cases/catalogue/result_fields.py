@@ -58,7 +58,10 @@ def names_in(description: Mapping[str, Any]) -> Iterator[str]:
     for name in description.get("result", {}).get("fields", ()):
         field = answers.get(name)
         is_text = field and kind_of(field) in ("text", "long-text", "code") and not field.keys() & {"const", "format"}
-        if is_text and field.get("x-known", "name") in ("name", "company-name"):
+        if not is_text:
+            continue
+        fact = field.get("x-known", "name")
+        if fact == "name" or (fact == "company-name" and name in description["form"].get("required", ())):
             yield name
 
 

@@ -25,6 +25,7 @@ from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.prefilling import commands as prefilling
 from services.cases.store import load_resolved
 from services.cases.transaction import Transaction
+from services.cases.workflow import roles
 from services.cases.workflow.case import Case
 
 
@@ -34,6 +35,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     A repeated request returns the same joint case. With `is_whole`, documents that any part needs only for the
     acceptance are demanded, too.
     """
+    roles.require_registered(tx.account)
     item, description = filing.item, filing.description
     joint = JointCase("", item.code, item.version, filing.applicant, filing.by.channel, tx.now)
     draft = filing.draft or drafts.hold_draft(tx.session, filing.idempotency_key, filing.applicant)

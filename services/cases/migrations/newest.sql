@@ -283,7 +283,8 @@ CREATE TABLE case_staff (
     name text,
     area text DEFAULT ''::text NOT NULL,
     is_system boolean DEFAULT false NOT NULL,
-    username text
+    username text,
+    represents text DEFAULT ''::text NOT NULL
 );
 
 CREATE TABLE cases (

@@ -81,6 +81,12 @@ CREATE TABLE city_copy (
     content text NOT NULL
 );
 
+CREATE TABLE company_members (
+    company text NOT NULL,
+    account text NOT NULL,
+    items text[] NOT NULL
+);
+
 CREATE TABLE deliveries (
     id uuid NOT NULL,
     event_id uuid NOT NULL,
@@ -235,7 +241,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0031');
+INSERT INTO alembic_version VALUES ('0032');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -254,6 +260,9 @@ ALTER TABLE ONLY changes
 
 ALTER TABLE ONLY city_copy
     ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
+
+ALTER TABLE ONLY company_members
+    ADD CONSTRAINT company_members_pkey PRIMARY KEY (company, account);
 
 ALTER TABLE ONLY deliveries
     ADD CONSTRAINT deliveries_event_id_recipient_channel_key UNIQUE (event_id, recipient, channel);

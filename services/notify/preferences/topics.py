@@ -137,6 +137,11 @@ OF_MESSAGES: Final = {
 
 OF_ACCOUNTS: Final = {"account.details-claimed": ACTION, "account.look-answered": ACTION}
 
+COMPANY_INVITED: Final = "company.invited"
+NEW_REPRESENTATIVE: Final = "company.representative-changed"
+OF_COMPANIES: Final = {COMPANY_INVITED: ACTION, NEW_REPRESENTATIVE: ACTION}
+"""The names of the texts of `company.members-changed`."""
+
 WELCOME: Final = "account.registered"
 
 TO_STAFF: Final = {
@@ -203,7 +208,15 @@ recipient's account."""
 
 _TO_APPLICANTS: Final = OF_CASES | OF_APPOINTMENTS | OF_REVOCATIONS | REMINDERS
 TOPIC_OF_EVENT: Final = (
-    _TO_APPLICANTS | OF_ITEMS | OF_DRAFTS | OF_RATINGS | OF_MESSAGES | OF_ACCOUNTS | {WELCOME: ACTION} | TO_STAFF
+    _TO_APPLICANTS
+    | OF_ITEMS
+    | OF_DRAFTS
+    | OF_RATINGS
+    | OF_MESSAGES
+    | OF_ACCOUNTS
+    | OF_COMPANIES
+    | {WELCOME: ACTION}
+    | TO_STAFF
 )
 
 

@@ -841,6 +841,14 @@ events:
 
       If it was you: you already have an account. Sign in, or recover your account if you have forgotten your password. If it was not you, you do not need to do anything.
 
+  company.invited:
+    subject: "A company has invited you to act for it"
+    body: |
+      Open "My companies" to see which company it is, and accept or decline within 14 days.
+  company.representative-changed:
+    subject: "The legal representative of your company was updated"
+    body: |
+      "My companies" shows your companies and your role in each. If this is wrong, take your identity card and the business licence to a service hall.
   account.look-answered:
     subject: "We have answered your report about who viewed your data"
     body: |

@@ -836,6 +836,14 @@ events:
 
       如果是您本人：您已经有账号，请直接登录；忘记密码可以找回。如果不是您本人，您什么都不用做。
 
+  company.invited:
+    subject: "有企业邀请您为其办事"
+    body: |
+      请在“我的企业”中查看是哪家企业，并在14天内接受或拒绝。
+  company.representative-changed:
+    subject: "您所在企业的法定代表人信息已更新"
+    body: |
+      您可以在“我的企业”中查看所在的企业和自己的身份。如有错误，请带身份证和营业执照到政务大厅核实。
   account.look-answered:
     subject: "您反映的数据使用问题已有答复"
     body: |

@@ -836,6 +836,14 @@ events:
 
       如果是您本人：您已經有帳號，請直接登入；忘記密碼可以找回。如果不是您本人，您不用做任何事。
 
+  company.invited:
+    subject: "有企業邀請您為其辦事"
+    body: |
+      請在「我的企業」中查看是哪家企業，並在14天內接受或拒絕。
+  company.representative-changed:
+    subject: "您所在企業的法定代表人資料已更新"
+    body: |
+      您可以在「我的企業」中查看所在的企業和自己的身份。如有錯誤，請帶身份證和營業執照到政務大廳核實。
   account.look-answered:
     subject: "您反映的資料使用問題已有答覆"
     body: |

@@ -169,10 +169,11 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
     assert refused.value.args == ("get_case_file", OWN_CASE)
     assert number in offered(OFFICER)
     assert number not in offered(officer)
-    if known_from != "token":
-        with pytest.raises(InvalidInput):
-            do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
-    else:
+    with pytest.raises(InvalidInput):
+        do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+    if known_from == "token":
+        # their last request was before the mandate began
+        do(replace(officer, represents=()), assignable_officers.remember)
         do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
         assert do(officer, worklist.list_work, shown="mine", cursor=None, limit=None, name=None)["counts"]["mine"] == 0
     assert do(as_agent, queries.get_case_file, number)["case"]["number"] == number

@@ -16,5 +16,5 @@ result:
   name: {zh-Hans: 食品经营许可证, en: Food business licence}
   form: certificate
   electronic: true
-  valid_years: 5
+  valid_months: 60
   fields: [company_name, credit_code, representative, premises]
