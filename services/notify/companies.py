@@ -77,14 +77,8 @@ def follow_members(session: Session, envelope: Envelope) -> None:
         _announce(session, envelope, COMPANY_INVITED, event.account)
     elif event.change == "left":
         session.execute(_LEAVE, member)
-        if event.role == "representative":
-            _announce(session, envelope, NEW_REPRESENTATIVE, event.account)
     elif event.change == "joined":
-        items = [] if event.items == "-" else event.items.split()
-        session.execute(_JOIN, member | {"items": items})
-        for held in session.execute(_HELD, member | {"days": HELD_DAYS}).all():
-            if not items or held.item in items:
-                _notify_member(session, store.Notice(**held._mapping), event.account, NOTIFICATION_CHANNELS)
+        _join(session, event)
         if event.role == "representative":
             for account in session.execute(_MEMBERS, member).scalars().all():
                 _announce(session, envelope, NEW_REPRESENTATIVE, account)
@@ -94,6 +88,15 @@ def count_waiting(session: Session, account: str) -> dict[str, int]:
     """Return for each company how many of its matters have unread messages that demand action."""
     values = {"account": account, "prefix": COMPANY_PREFIX, "events": events_of([ACTION])}
     return dict(session.execute(_WAITING, values).tuples().all())
+
+
+def _join(session: Session, event: CompanyMembersChanged) -> None:
+    member = {"company": event.company, "account": event.account}
+    items = [] if event.items == "-" else event.items.split()
+    session.execute(_JOIN, member | {"items": items})
+    for held in session.execute(_HELD, member | {"days": HELD_DAYS}).all():
+        if not items or held.item in items:
+            _notify_member(session, store.Notice(**held._mapping), event.account, NOTIFICATION_CHANNELS)
 
 
 def _announce(session: Session, envelope: Envelope, text_key: str, account: str) -> None:

@@ -17,6 +17,7 @@ from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess
 from services.identity.audit_log.tables import reports
 from services.identity.auth_factors.tables import code_factors, passkeys, totp_factors
+from services.identity.companies import store as companies
 from services.identity.companies.tables import company_members
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import ID_NUMBER
@@ -85,11 +86,13 @@ EXPORTED_TABLES: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.va
 
 def get_id_number(tx: Transaction) -> str | None:
     """Return the confirmed ID number of the person for whom the call is made, or None. If somebody acts for another
-    person, it is that other person's number.
+    person, it is that other person's number. For a company it is the credit code.
 
     The platform needs the number to get documents from registers. It is not shown to anybody, so the access log gets no
     entry.
     """
+    if tx.actor.is_company:
+        return companies.get_facts(tx.session, tx.actor.subject)["credit_code"]
     return store.get_confirmed(tx.session, tx.keys.vault, tx.actor.subject, ID_NUMBER)
 
 
