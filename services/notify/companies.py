@@ -46,7 +46,7 @@ _HELD = text(
 )
 _WAITING = text(
     """
-    SELECT own.recipient, count(DISTINCT coalesce(m.number, m.item))
+    SELECT own.recipient, count(DISTINCT coalesce(m.number, m.item)) AS matters
     FROM messages AS m JOIN messages AS own ON own.event_id = m.event_id AND starts_with(own.recipient, :prefix)
     WHERE m.recipient = :account AND m.read_at IS NULL AND m.event = ANY (:events) GROUP BY own.recipient
     """
@@ -87,7 +87,7 @@ def follow_members(session: Session, envelope: Envelope) -> None:
 def count_waiting(session: Session, account: str) -> dict[str, int]:
     """Return for each company how many of its matters have unread messages that demand action."""
     values = {"account": account, "prefix": COMPANY_PREFIX, "events": events_of([ACTION])}
-    return dict(session.execute(_WAITING, values).tuples().all())
+    return {row.recipient: row.matters for row in session.execute(_WAITING, values)}
 
 
 def _join(session: Session, event: CompanyMembersChanged) -> None:

@@ -20,7 +20,7 @@ from services.cases.lists import queries as lists
 from services.cases.overview import queries as overview
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.progress import store as progress
-from services.cases.results.queries import list_certificates
+from services.cases.results.queries import get_result, list_certificates
 from services.cases.store import load_case
 from tests.support.cases.transactions import opened
 
@@ -131,3 +131,14 @@ def test_an_imported_business_service_begins_with_the_company_but_needs_none():
     item = compile_item(GUIDE | {"generated": True}, "food", online=True)
     assert item["layout"][0]["fields"] == ["company_name", "credit_code", "company_address", "representative"]
     assert item["form"]["required"] == ["full_name", "id_number"]
+
+
+@pytest.mark.no_retry
+@pytest.mark.parametrize("read", [queries.get_case, queries.get_case_file, queries.get_history, get_result])
+def test_only_a_handler_of_the_service_reads_the_case(do, handler, number, read):
+    do(OFFICER, commands.act_or_decide, number, "accept_and_approve")
+    assert do(replace(handler, mandate=Mandate(items=("road", "food"))), read, number)
+    of_other_service, ex_member = replace(handler, mandate=Mandate(items=("road",))), Actor("a", "web")
+    for actor in (of_other_service, ex_member, replace(OFFICER, represents=(handler.subject,))):
+        with pytest.raises(NotFound):
+            do(actor, read, number)

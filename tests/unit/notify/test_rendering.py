@@ -88,7 +88,12 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
     handlers = [getattr(handler, "nameko_entrypoints", ()) for handler in vars(NotifyService).values()]
     handled = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
     assert TOPIC_OF_EVENT.keys() & published <= handled
-    assert TOPIC_OF_EVENT.keys() - published <= {*topics.TO_STAFF, *topics.OF_APPOINTMENTS, *topics.OF_REVOCATIONS}
+    assert TOPIC_OF_EVENT.keys() - published <= {
+        *topics.TO_STAFF,
+        *topics.OF_APPOINTMENTS,
+        *topics.OF_REVOCATIONS,
+        *topics.OF_COMPANIES,
+    }
 
 
 @pytest.mark.parametrize("locale", LOCALES)
