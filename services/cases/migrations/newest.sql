@@ -1234,7 +1234,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0098');
+INSERT INTO alembic_version VALUES ('0099');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
