@@ -63,7 +63,9 @@ UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
-SESSION_COOKIES = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, WORK_COUNTS, NEW_TEXT_SIZE)
+TICKET = "onehall_ticket"
+"""The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""
+SESSION_COOKIES = (SESSION, TICKET, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, WORK_COUNTS, NEW_TEXT_SIZE)
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
 KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)

@@ -58,6 +58,7 @@ from gateway.pages.counter import (
     account_recovery,
     application_form,
     identity_check,
+    queue,
     receipt,
     sign_in_and_visits,
     visit,
@@ -198,6 +199,7 @@ for page_router in (
     account_management.closed,
     security.well_known,
     identity_check.router,
+    queue.router,
     account_recovery.router,
 ):
     _add(page_router)

@@ -71,5 +71,9 @@
     begin(number[0], isUnsent);
   }, true);
 
+  document.getElementById("call-next")?.addEventListener("submit", (event) => {
+    if (isChanged || document.querySelector("[data-unsent]")) event.target.append(hidden("unsent_at", location.pathname));
+  });
+
   document.addEventListener("change", (event) => { isChanged = isChanged || isSent(event.target); });
 })();

@@ -24,15 +24,16 @@ async def gather(calls: Calls) -> dict[str, Any]:
     the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those to
     departments.
 
-    Each page of the list of cases takes two RPCs. That makes 104 RPCs for the largest file, and nine for nearly
+    Each page of the list of cases takes two RPCs. That makes 105 RPCs for the largest file, and ten for nearly
     everybody.
     """
     # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
     known: dict[str, Any] = await calls.call(identity.get_personal_data)
-    filed, waiting, drafts, declined, messages, preferences, certificates, written = await asyncio.gather(
+    filed, waiting, drafts, tickets, declined, messages, preferences, certificates, written = await asyncio.gather(
         _pages(lambda cursor: _cases(calls, cursor)),
         calls.call(cases.list_own_waiting),
         calls.call(cases.list_own_drafts),
+        calls.call(cases.get_own_tickets),
         calls.call(cases.list_declined_offers),
         _pages(lambda cursor: calls.call(notify.list_inbox, cursor, PAGE_SIZE)),
         calls.call(notify.get_preferences),
@@ -40,7 +41,7 @@ async def gather(calls: Calls) -> dict[str, Any]:
         _pages(lambda cursor: calls.call(rating.list_written, cursor, PAGE_SIZE)),
     )
     lists = {"drafts": drafts, "messages": messages, "preferences": preferences, "certificates": certificates}
-    others = {"waiting_parts": waiting, "written_messages": written, "declined_offers": declined}
+    others = {"waiting_parts": waiting, "written_messages": written, "declined_offers": declined, "tickets": tickets}
     return known | {"cases": filed} | others | lists
 
 

@@ -480,6 +480,8 @@ open:
   - POST /account/security/address/{way}
   - POST /account/security/address/{way}/code
   - GET /account/security/address/{way}/code
+  - GET /operator/city/halls/{code}/lines
+  - POST /operator/city/halls/{code}/lines
   - GET /operator/city/{kind}
   - GET /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}

@@ -78,7 +78,9 @@ class Editor:
             understood=understood,
         )
 
-    async def change(self, put: Entry | None = None, delete: str = "", dry_run: bool = False) -> dict[str, str]:
+    async def change(
+        self, put: Entry | None = None, delete: str = "", dry_run: bool = False, revision: int | None = None
+    ) -> dict[str, str]:
         """Save or delete an entry, and return the messages of the errors by their fields."""
         change = DirectoryChange(
             put=cast("Directory", {**empty_directory(), self.kind: [put] if put else []}),
@@ -88,7 +90,7 @@ class Editor:
         in_use = InUse(departments=[], halls=[])
         if delete or not (city.current().city["is_declared"] and city.current().city["source"] == "database"):
             in_use = await self.page.call_as_oneself(identity.get_in_use)
-        revision = self.directory.revision
+        revision = revision or self.directory.revision
         result = await self.page.call_as_oneself(cases.change_directory, change, revision, in_use, dry_run)
         return {error["field"]: self._message_of(error) for error in result["errors"]}
 

@@ -2,6 +2,13 @@
 
 from typing import Final
 
-from gateway.pages.city import checklist, entries, first_operator, overview, workbook
+from gateway.pages.city import checklist, entries, first_operator, lines, overview, workbook
 
-ROUTERS: Final = (checklist.router, first_operator.router, overview.router, workbook.router, entries.router)
+ROUTERS: Final = (
+    checklist.router,
+    first_operator.router,
+    overview.router,
+    workbook.router,
+    lines.router,
+    entries.router,
+)

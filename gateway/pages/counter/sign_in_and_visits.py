@@ -19,10 +19,10 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from gateway.auth.channels import VISIT_CHANNEL
-from gateway.auth.sessions import CLERK, MESSENGER, SESSION, VISIT, Visitor, delete_session_cookies
+from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor, delete_session_cookies
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
 from gateway.pages.cases import search
-from gateway.pages.counter import card_reader
+from gateway.pages.counter import card_reader, queue
 from gateway.pages.counter.card_reader import Card
 from gateway.pages.counter.visit import end_previous_visit, without_visit
 from gateway.problems import describe_error
@@ -240,7 +240,8 @@ async def _open(page: Page, presence_token: str, awaited: str) -> Response:
         secret = await page.call(identity.open_visit, page.signed_in.secret, presence_token)
     except SessionEnded as error:
         raise SignInNeeded(TARGET) from error
-    target = await _page_of(page, secret, awaited) if awaited else f"{VISIT_CHANNEL.base}/"
+    booked = await queue.begin_serving(page, secret)
+    target = await _page_of(page, secret, awaited) if awaited else booked or f"{VISIT_CHANNEL.base}/"
     response = RedirectResponse(target, 303)
     page.cookies.set(response, VISIT, secret)
     page.cookies.delete(response, MESSENGER)
@@ -265,13 +266,22 @@ def _counter(
     whose name the page asks for. `message` is a text about the error, if the usual text of `fault` is not enough."""
     message = message or (page.word("hall-fault", error) if error else "")
     # do not show the card's data again: the next person at the counter also sees the screen
-    return page.render("counter/hall.html", status=status, fault=error, awaited=awaited, card=card, error_text=message)
+    return page.render(
+        "counter/hall.html",
+        status=status,
+        fault=error,
+        awaited=awaited,
+        card=card,
+        error_text=message,
+        has_queue=queue.hall_of(page) is not None,
+    )
 
 
 @router.post("/visit/end")
 async def end_visit(page: ThisPage) -> Response:
     await end_previous_visit(page)
-    return without_visit(RedirectResponse("/hall/", 303), page)
+    is_calling = page.cookies.read(page.request, TICKET) is not None
+    return without_visit(RedirectResponse(queue.URL if is_calling else TARGET, 303), page)
 
 
 @router.post("/logout")

@@ -270,6 +270,7 @@ DEFAULTS: dict[str, Any] = {
     "cases.list_drafts": {"items": [], "next": None},
     "cases.list_earlier_files": {},
     "cases.list_declined_offers": [],
+    "cases.get_own_tickets": [],
     "cases.list_certificates": {"items": [], "next": None},
     "cases.get_answer_choices": {"texts": [], "departments": []},
     "rating.count_bursts": 0,

@@ -1,0 +1,94 @@
+"""`/operator/city/halls/<code>/lines`: operators set up the queue of a hall."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from chassis.domain import opening_hours
+from contracts import typed
+from contracts.errors import NotFound, TextChanged
+from gateway import city
+from gateway.pages.city.entries import Editor
+from gateway.pages.city.entry_fields import Entry
+from gateway.web.edit_conflicts import revision_in
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/operator/city/halls/{code}/lines")
+
+_NUMBERS: Final = ("minutes", "places", "bookable")
+_LANGUAGES: Final = ("zh-Hans", "en")
+_NEW: Final = {"letter": "", "name": {}, "minutes": 15, "places": 2, "bookable": 1}
+
+
+@router.get("")
+async def show_lines(page: ThisPage, code: str) -> Response:
+    return _render(*await _load(page, code))
+
+
+@router.post("")
+async def save_line(page: ThisPage, code: str) -> Response:
+    posted = await page.form()
+    editor, hall = await _load(page, code)
+    action, edited = text_in(posted, "action"), text_in(posted, "edited")
+    others = [line for line in hall.get("lines", ()) if line["letter"] != edited]
+    hours = opening_hours.parse(text_in(posted, "opening"))
+    change: Entry
+    if action == "caller":
+        change = {"machine_calls": "machine_calls" in posted}
+    elif action == "delete":
+        change = {"lines": others}
+    elif hours.problem:
+        return _render(editor, hall, 422, posted, page.translate(f"entries.unread-{hours.problem}", text=hours.unread))
+    else:
+        change = {"lines": [*others, _line_in(posted) | {"opening": hours.opening}]}
+    try:
+        faults = await editor.change(hall | change, revision=revision_in(posted))
+    except TextChanged:
+        return _render(editor, hall, 412, posted, page.translate("lines.changed"))
+    if faults:
+        return _render(editor, hall, 422, posted, " ".join(faults.values()))
+    await city.refresh(page.rpc)
+    return RedirectResponse(f"{editor.url_of(code)}/lines?saved", 303)
+
+
+async def _load(page: Page, code: str) -> tuple[Editor, Entry]:
+    editor = await Editor.load(page, "halls")
+    if code not in editor.entries:
+        raise NotFound("entry", code)
+    return editor, editor.entries[code]
+
+
+def _line_in(posted: FormData) -> Entry:
+    numbers = {name: typed.compact(text_in(posted, name))[:9] for name in _NUMBERS}
+    return {
+        "letter": text_in(posted, "letter").upper(),
+        "name": {language: text_in(posted, language) for language in _LANGUAGES},
+        **{name: int(digits) if digits.isdecimal() else None for name, digits in numbers.items()},
+        "departments": list(map(str, posted.getlist("departments"))),
+        "items": re.findall(r"[^\s,，、]+", text_in(posted, "items")),
+    }
+
+
+def _render(
+    editor: Editor, hall: Entry, status: int = 200, posted: FormData | None = None, fault: str = ""
+) -> Response:
+    lines = {line["letter"]: line for line in hall.get("lines", ())}
+    forms: dict[str, dict[str, Any]] = {
+        letter: line
+        | line["name"]
+        | {"opening": editor.directory.hours_of(line), "items": " ".join(line.get("items", ()))}
+        for letter, line in (lines | {"": _NEW}).items()
+    }
+    edited = None
+    if posted and "edited" in posted:
+        edited = text_in(posted, "edited") if text_in(posted, "edited") in lines else ""
+        forms[edited] = {**posted, "departments": posted.getlist("departments")}
+    is_saved = "saved" in editor.page.request.query_params
+    return editor.render(
+        "city/lines.html", status, hall=hall, lines=lines, forms=forms, edited=edited, fault=fault, is_saved=is_saved
+    )
