@@ -157,7 +157,7 @@ class Topic:
     @property
     def _page(self) -> str:
         if self.event.startswith("company."):
-            return "companies"
+            return "account/companies"
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
         if self.event.startswith("work.item-"):
