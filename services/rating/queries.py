@@ -49,9 +49,8 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
     if len(numbers) > MAX_NUMBERS:
         raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MAX_NUMBERS)])
     named = [number for number in numbers if domain.is_name(number)]
-    ratings = encounters.list_own(tx.session, tx.actor.subject, named)
-    if mandate := tx.actor.mandate:
-        ratings = [rating for rating in ratings if mandate.covers(rating.item or "")]
+    items = list(tx.actor.mandate.all_items) if tx.actor.mandate else None
+    ratings = encounters.list_own(tx.session, tx.actor.subject, named, items)
     pictures = list_of_opinions(tx.session, [rating.id for rating in ratings])
     found: dict[str, dict[str, Any]] = {}
     for rating in ratings:

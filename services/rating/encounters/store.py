@@ -93,15 +93,16 @@ _LIST = text(
     ORDER BY number, encounter
     """  # noqa: S608 - the names are our own
 )
+_COVERED: Final = "(CAST(:items AS text[]) IS NULL OR item = ANY (:items))"
 _OWN = text(
     f"""
     SELECT number, encounter, {_SHOWN} FROM encounter_ratings
     WHERE number = ANY (:numbers) AND EXISTS (
         SELECT FROM encounters
-        WHERE number = encounter_ratings.number AND sequence = encounter AND applicant = :applicant
+        WHERE number = encounter_ratings.number AND sequence = encounter AND applicant = :applicant AND {_COVERED}
     )
     UNION ALL SELECT number, NULL, {_SHOWN} FROM ratings
-    WHERE number = ANY (:numbers) AND applicant = :applicant AND score IS NOT NULL
+    WHERE number = ANY (:numbers) AND applicant = :applicant AND score IS NOT NULL AND {_COVERED}
     ORDER BY number, encounter
     """  # noqa: S608 - the names are our own
 )
@@ -204,9 +205,9 @@ def change_applicant(session: Session, number: str, previous: str, applicant: st
         session.execute(statement, {"number": number, "former": previous, "applicant": applicant})
 
 
-def list_own(session: Session, applicant: str, numbers: list[str]) -> list[Rating]:
-    """List the ratings that somebody gave to their own cases."""
-    rows = session.execute(_OWN, {"applicant": applicant, "numbers": numbers})
+def list_own(session: Session, applicant: str, numbers: list[str], items: list[str] | None = None) -> list[Rating]:
+    """List the ratings that somebody gave to their own cases, perhaps only for some `items`."""
+    rows = session.execute(_OWN, {"applicant": applicant, "numbers": numbers, "items": items})
     return [_rating(row.number, row.encounter, row) for row in rows]
 
 

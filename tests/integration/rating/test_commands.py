@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
+from contracts.actors import Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from contracts.events import CaseClosed
@@ -299,3 +299,16 @@ def test_statistics(rating_database, citizen, close, rate, statistics):
     assert card in statistics()
     assert statistics(department="nobody") == []
     assert statistics(item="a\0") == statistics(department="\ud800") == []
+
+
+def test_a_handler_reads_the_companys_ratings_of_their_services(rate, rating_database):
+    member = Actor(f"company:{uuid.uuid4()}", "web", act="a")
+    case = create_case(member)
+    rate(member, case, 4)
+    covered, other = (replace(member, act="b", mandate=Mandate(items=(item,))) for item in (case["item"], "other"))
+    with rating_database.transaction() as session:
+        assert queries.get_rating(rating_transaction(session, covered), case["number"])["score"] == 4
+        assert queries.list_own_ratings(rating_transaction(session, covered), [case["number"]])
+        assert not queries.list_own_ratings(rating_transaction(session, other), [case["number"]])
+        with pytest.raises(NotFound):
+            queries.get_rating(rating_transaction(session, other), case["number"])
