@@ -243,3 +243,14 @@ def test_an_export_shows_the_same_and_loses_nothing_when_it_comes_back(demo, cas
     rolled_back = Replica(cases_database, places_file=file)
     assert rolled_back.call("get_item", "residence-permit") == demo.call("get_item", "residence-permit")
     assert "0 added, 0 changed, 0 deleted" in run("city", "import", str(file))[1]
+
+
+def test_lines_name_known_services_and_wait_for_the_end_of_an_upgrade(demo, monkeypatch):
+    def refusals(item):
+        line = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1, "items": [item]}
+        result = change(demo, dry_run=True, **CITY | {"halls": [HALL | {"lines": [line]}]})
+        return [each["rule"] for each in result["errors"]]
+
+    assert (refusals("residence-permit"), refusals("nothing")) == ([], ["line-item"])
+    monkeypatch.setattr("chassis.db.finished_releases.is_finished", lambda *_: False)
+    assert refusals("residence-permit") == ["line-upgrade"]

@@ -70,6 +70,9 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
+    "queue.do-",
+    "queue.fault-",
+    "lines.field-",
     "counter-next.", "counter-button.", "counter-done.",
     "not-sent.", "stands.", "pause.", "happened.", "way.",
     "opinion-column.", "opening-",

@@ -203,3 +203,25 @@ def test_others_are_refused(operator: Operator) -> None:
     operator.rpc.answers["cases.get_city_source"] = NotPermitted("edit_city")
     assert operator.client.get("/operator/city/halls").status_code == 403
     assert operator.post("halls/east/close").status_code == 403
+
+
+def test_a_line_is_checked_added_kept_by_the_halls_form_and_deleted() -> None:
+    operator, path = Operator(), "halls/east/lines"
+    typed = {
+        "revision": "1",
+        "edited": "",
+        "letter": "a",
+        "zh-Hans": "民政",
+        "minutes": "１０",
+        "places": "3",
+        "bookable": "2",
+    }
+    for wrong in ({"bookable": "3"}, {"minutes": "x"}, {"letter": "甲"}, {"opening": "看情况"}, {"departments": "no"}):
+        refused = operator.post(path, typed | wrong)
+        assert (refused.status_code, 'value="民政"' in refused.text) == (422, True)
+    assert operator.post(path, typed).status_code == 303
+    assert operator.post(path, typed | {"revision": "2"}).status_code == 422
+    assert operator.save("halls/east", {"phone": "0571-1234567"}).status_code == 303
+    assert "A 民政：每人 10 分钟" in operator.get(path)
+    operator.post(path, {"revision": "3", "edited": "A", "action": "delete"})
+    assert "lines" not in operator.last("halls")
