@@ -48,9 +48,9 @@ async def rate_encounter(page: ThisPage, number: str, sequence: Sequence) -> Res
 
 
 def _require_oneself(page: Page) -> None:
-    """Raise `NotPermitted` for people who act for somebody else. Ratings are personal, so they can neither give nor
+    """Raise `NotPermitted` for people who act for another person. Ratings are personal, so they can neither give nor
     read them."""
-    if page.actor.is_for_another:
+    if not page.actor.speaks_for_applicant:
         raise NotPermitted("rate")
 
 
