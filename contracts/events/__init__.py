@@ -148,6 +148,7 @@ from contracts.events.reminders import (
 )
 from contracts.events.results import CaseResultRevoked, ResultIssued
 from contracts.events.staff import StaffAppointed, StaffEvent, StaffLeft
+from contracts.events.tickets import TicketChanged
 
 EVENTS: tuple[type[Event], ...] = (
     CaseSubmitted,
@@ -201,6 +202,7 @@ EVENTS: tuple[type[Event], ...] = (
     DraftExpired,
     DraftItemWithdrawn,
     ApplyNow,
+    TicketChanged,
     AnswerDue,
     AppointmentNear,
     ResultWaiting,
@@ -428,6 +430,7 @@ __all__ = [
     "StaffEvent",
     "StaffLeft",
     "StepDue",
+    "TicketChanged",
     "WorkAppointmentOff",
     "WorkBasisLost",
     "WorkCallWanted",

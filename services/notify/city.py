@@ -23,6 +23,11 @@ def department_name(code: str | None) -> Text:
     return COPY.places.departments.get(code or "", {}) if COPY.places else {}
 
 
+def hall_name(code: str | None) -> Text:
+    hall = COPY.places.halls.get(code or "") if COPY.places else None
+    return hall.name if hall else {}
+
+
 async def follow(database: Database) -> None:
     """Poll the copy in a process that is no Nameko service, until this task is cancelled."""
     while True:

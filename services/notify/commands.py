@@ -6,7 +6,9 @@ import uuid
 from datetime import date
 from typing import Any, Final
 
+from chassis.domain.working_days import day_of
 from chassis.db.database import Session
+from chassis.util import clock
 from contracts import security
 from contracts.actors import Actor
 from contracts.envelope import Envelope
@@ -35,10 +37,11 @@ from contracts.events import (
     RectificationEvent,
     ReminderEvent,
     SecurityChanged,
+    TicketChanged,
     WorkShared,
 )
 from services.notify import companies, store
-from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
+from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
 from services.notify.preferences.topics import (
@@ -49,6 +52,8 @@ from services.notify.preferences.topics import (
     REOPENED_REVOKED,
     REQUESTS,
     REVOKED_RESTORED,
+    TURN_LIFETIME,
+    YOUR_TURN,
 )
 from services.notify.settings import DEFAULT_ZONE
 
@@ -143,6 +148,23 @@ def notify_of_item(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
     companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+
+
+def notify_of_ticket(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, TicketChanged):
+        raise TypeError(f"{envelope.type} is about no ticket")
+    text_key = f"ticket.{event.change}"
+    key = envelope.id
+    if event.change == "near":
+        # somebody who is overtaken comes near again, but is told once
+        key = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{event.account} {event.label} {day_of(envelope.time)}"))
+    notice = store.Notice(key, text_key, event.account, envelope.time, event.label, event.item, event.place)
+    if text_key not in YOUR_TURN:
+        companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    elif clock.now() - envelope.time < TURN_LIFETIME:
+        companies.add_notification(session, notice, EXTRA_CHANNELS)
+        store.backdate_deliveries(session, notice)
 
 
 def remind(session: Session, envelope: Envelope) -> None:

@@ -14,10 +14,10 @@ from typing import Any, Final
 from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.util import yaml_files
-from services.notify.city import current_site, department_name
+from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES
+from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES, OF_TICKETS
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
@@ -106,6 +106,8 @@ are."""
 _WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
 """Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
 
+_LISTS: Final = {"rectification.escalated": "work/rectifications", **dict.fromkeys(OF_TICKETS, "bookings")}
+
 APPLY_NOW: Final = "reminder.apply-now"
 """The event for a person who has asked to be notified when they can apply for a service. It names the service item, and
 no case."""
@@ -118,6 +120,7 @@ class Topic:
 
     For a message to a department, `number` is the id of that message, and there is no item. If several cases were
     assigned to an officer, `number` is how many there are. For a withdrawn item, it is the code of its successor.
+    For a ticket, `number` and `department` are the `label` and the `place` of its event.
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
@@ -144,8 +147,8 @@ class Topic:
             return f"{base_url}/operator/staff"
         if self.event.startswith("rater."):
             return f"{base_url}/rate/answer"
-        if self.event == "rectification.escalated":
-            return f"{base_url}/work/rectifications"
+        if self.event in _LISTS:
+            return f"{base_url}/{_LISTS[self.event]}"
         if self.event.startswith("rectification."):
             return f"{base_url}/cases/{self.number}/rectification"
         if self.event in _WORKLISTS:
@@ -175,7 +178,7 @@ class Topic:
     @property
     def is_of_case(self) -> bool:
         """Whether `number`, if there is one, is the number of a case."""
-        return not self.event.startswith("message.") and self.event not in (SHARED, ITEM_WITHDRAWN)
+        return not self.event.startswith("message.") and self.event not in (SHARED, *OF_TICKETS, ITEM_WITHDRAWN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,6 +245,8 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         "link": topic.link(base_url),
         "progress": _progress(topic, base_url),
     }
+    if topic.event in OF_TICKETS:
+        variables["place"] = in_language(hall_name(topic.department), locale) or topic.department or ""
     variables |= _rating_links(topic, base_url)
     source = own or shipped(topic.event, locale)
     subject, body = (_template(source[part]).render(variables) for part in ("subject", "body"))

@@ -105,6 +105,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def report_reached(self) -> bool:
         return applicant_reached_reports.report_changes(self.database, directory_of(self.settings).report_reached)
 
+    @on_event("ticket.changed")
+    def on_ticket_changed(self, session: Session, envelope: Envelope) -> None:
+        commands.notify_of_ticket(session, envelope)
+
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_item(session, envelope)

@@ -187,6 +187,11 @@ _ADD_NOTIFICATION = Prepared(
 )
 
 
+def backdate_deliveries(session: Session, notice: Notice) -> None:
+    """Count the age of a notice's deliveries from its event, which may have waited in the broker."""
+    session.execute(update(deliveries).where(deliveries.c.event_id == notice.event_id).values(created_at=notice.at))
+
+
 def add_notification(session: Session, notice: Notice, channels: Sequence[str], letters_to: str | None = None) -> bool:
     """Add a message to a person's inbox, and a pending delivery for each of `channels` on which they want this topic.
     Return whether there are new deliveries.

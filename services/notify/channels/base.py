@@ -67,6 +67,7 @@ class Message:
     desk: Desk | None = None
     how_to_reply: str = ""
     day: date | None = None
+    expires_at: datetime | None = None
 
 
 class NotSent(Exception):

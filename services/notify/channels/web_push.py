@@ -116,7 +116,7 @@ class Push:
 
     async def _send_to(self, browser: Mapping[str, Any], message: Message) -> NotSent | None:
         try:
-            request = self._signer.request(browser, message.text)
+            request = self._signer.request(browser, message.text, _expires_in(message))
         except UrlRefused:
             return Refused("url-refused")
         except ValueError:
@@ -149,6 +149,11 @@ def _read(result: Result) -> NotSent | None:
     if status == HTTPStatus.TOO_MANY_REQUESTS:
         return Deferred(str(status), max(result.retry_after, _MIN_RETRY_SECONDS) if result.retry_after else None)
     return Deferred(str(status)) if status >= HTTPStatus.INTERNAL_SERVER_ERROR else Refused(str(status))
+
+
+def _expires_in(message: Message) -> int | None:
+    """Return for how many seconds a push service may keep a message that expires, for a phone that is offline."""
+    return max(0, int((message.expires_at - clock.now()).total_seconds())) if message.expires_at else None
 
 
 def _of_error(error: str) -> NotSent:

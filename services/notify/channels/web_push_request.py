@@ -56,13 +56,15 @@ class Signer:
         self._push = WebPush(private, public, subscriber=contact, ttl=TTL_SECONDS, expiration=_TOKEN_SECONDS)
         self._push.vapid = _Vapid(private, public)
 
-    def request(self, subscription: Mapping[str, Any], text: Text) -> Request:
+    def request(self, subscription: Mapping[str, Any], text: Text, expires_in: int | None = None) -> Request:
         """Return the request that sends a notice to one browser. Raise `ssrf_guard.UrlRefused` for a URL to which no
         request may go, or another `ValueError` for keys that no browser has."""
         url = str(subscription["endpoint"])
         endpoint = ssrf_guard.parse(url)
         body, headers = self.encrypt(subscription, content_of(text))
         own = {"content-type": "application/octet-stream", "urgency": "normal", "topic": self.topic(url, text.body)}
+        if expires_in is not None:
+            own |= {"ttl": str(expires_in), "urgency": "high"}
         return Request(endpoint, body, tuple((headers | own).items()))
 
     def encrypt(self, subscription: Mapping[str, Any], content: bytes) -> tuple[bytes, dict[str, str]]:

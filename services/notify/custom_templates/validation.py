@@ -57,6 +57,8 @@ def fields_of(event: str) -> tuple[str, ...]:
         return OF_AN_ACCOUNT
     if event.startswith("rectification.escalated"):
         return OF_AN_OVERDUE_RATING
+    if event.startswith("ticket."):
+        return (*OF_A_DRAFT, "number", "place")
     if event == ITEM_WITHDRAWN:
         return (*OF_A_DRAFT, "successor")
     if event.startswith(("draft.", "work.item-")) or event == APPLY_NOW:

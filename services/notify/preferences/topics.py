@@ -8,6 +8,7 @@ A new event needs one line here, and its texts in `templates`.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import timedelta
 from typing import Final
 
 from services.notify.domain import BY_HAND
@@ -104,6 +105,16 @@ REMINDERS: Final = {
 
 OF_ITEMS: Final = {"reminder.apply-now": ACTION}
 """Events about a service item, for people who have asked to be notified about it. There need not be an application."""
+
+YOUR_TURN: Final = ("ticket.near", "ticket.called")
+"""The texts for somebody who waits in a hall. They go by push and WeChat only, and expire after `TURN_LIFETIME`."""
+TURN_LIFETIME: Final = timedelta(minutes=5)
+
+OF_TICKETS: Final = {
+    **dict.fromkeys(("ticket.booked", "ticket.moved", "ticket.cancelled"), PROGRESS),
+    **dict.fromkeys(("ticket.tomorrow", "ticket.hall-closed", *YOUR_TURN), ACTION),
+}
+"""The names of the texts for `ticket.changed`, with their topics."""
 
 REQUESTS: Final = ("case.correction-requested", "case.provisionally-accepted", "reminder.answer-due")
 """Events that ask an applicant for something by a certain day. An applicant who misses that day has to apply again."""
@@ -202,13 +213,14 @@ AUTOMATIC: Final = (
 """Events that a timer or an automatic process causes, often at midnight. Messages about them wait until the morning,
 because the recipients may be asleep, and no office is open."""
 
-URGENT: Final = ("account.details-claimed",)
+URGENT: Final = ("account.details-claimed", *YOUR_TURN)
 """Events about which messages are sent at night, too, whoever has caused them: somebody may be trying to take over the
-recipient's account."""
+recipient's account, or the recipient is waiting in a hall."""
 
 _TO_APPLICANTS: Final = OF_CASES | OF_APPOINTMENTS | OF_REVOCATIONS | REMINDERS
 TOPIC_OF_EVENT: Final = (
     _TO_APPLICANTS
+    | OF_TICKETS
     | OF_ITEMS
     | OF_DRAFTS
     | OF_RATINGS
@@ -308,6 +320,7 @@ SUPERSEDED_BY: Mapping[str, tuple[str, ...]] = {
         "reminder.result-waiting": _REVOKED,
         "reminder.certificate-ending": _REVOKED,
         STEP_DUE: (),
+        "ticket.tomorrow": ("ticket.cancelled", "ticket.hall-closed"),
     }.items()
 }
 """Maps some events to the later events of the same case that supersede their notifications. The state of the case does

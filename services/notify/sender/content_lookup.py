@@ -12,6 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
 from contracts import security
+from services.notify.preferences.topics import TURN_LIFETIME, YOUR_TURN
 from services.notify.account_rendering import (
     render_code,
     render_invitation,
@@ -226,6 +227,7 @@ class Notifications:
             desk=desk,
             how_to_reply=how_to_rate(locale) if may_reply else "",
             day=last,
+            expires_at=claim.created_at + TURN_LIFETIME if claim.event in YOUR_TURN else None,
         )
 
     def _known_names(self, found: ItemNames | None) -> ItemNames:

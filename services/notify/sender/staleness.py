@@ -9,7 +9,7 @@ from chassis.util import clock
 from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import EXTRA_CHANNELS
-from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, STEP_DUE
+from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, STEP_DUE, TURN_LIFETIME, YOUR_TURN
 from services.notify.rendering import Topic
 from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.quiet_hours import STAFF
@@ -26,7 +26,8 @@ def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
     is_addition = claim.delivery_type.kind == STAFF or (
         claim.delivery_type.kind == NOTIFICATION and claim.delivery_type.channel in EXTRA_CHANNELS
     )
-    return is_addition and (now or clock.now()) - (claim.happened_at or claim.created_at) > NOTICE_AGE
+    max_age = TURN_LIFETIME if claim.event in YOUR_TURN else NOTICE_AGE
+    return is_addition and (now or clock.now()) - (claim.happened_at or claim.created_at) > max_age
 
 
 def is_still_with(topic: Topic, recipient: str) -> bool:

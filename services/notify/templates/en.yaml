@@ -342,6 +342,55 @@ events:
 
       Open the case to see which part it is, and what your department can do.
 
+  ticket.booked:
+    subject: "Your time is booked: {{ item }}"
+    body: |
+      Please come to {{ place }} at {{ number }} for "{{ item }}".
+
+      "My bookings" lists what to bring. You can also move or cancel the booking there.
+
+  ticket.moved:
+    subject: "Your booking was moved: {{ item }}"
+    body: |
+      Please come to {{ place }} at {{ number }} for "{{ item }}".
+
+      "My bookings" lists what to bring. You can also move or cancel the booking there.
+
+  ticket.tomorrow:
+    subject: "A reminder of your booking: {{ item }}"
+    body: |
+      Please come to {{ place }} at {{ number }} for "{{ item }}".
+
+      "My bookings" lists what to bring. You can also move or cancel the booking there.
+
+  ticket.cancelled:
+    subject: "Your booking is cancelled: {{ item }}"
+    body: |
+      Your booking for "{{ item }}" at {{ place }} at {{ number }} is cancelled.
+
+      You can book again, or take a number in the hall.
+
+  ticket.hall-closed:
+    subject: "The hall is closed, please choose another time: {{ item }}"
+    body: |
+      We are sorry: {{ place }} is closed that day, so your booking for "{{ item }}" at {{ number }} is cancelled.
+
+      Please choose another time in "My bookings".
+
+  ticket.near:
+    subject: "It is nearly your turn: {{ item }}"
+    body: |
+      Your number for "{{ item }}" is {{ number }}.
+
+      Please go to the waiting area and watch the board.
+
+  ticket.called:
+    subject: "It is your turn at counter {{ place }}: {{ item }}"
+    body: |
+      {{ number }}, please go to counter {{ place }} for "{{ item }}".
+
+      Please have your ID card ready.
+
   reminder.apply-now:
     subject: "You can apply from today: {{ item }}"
     body: |

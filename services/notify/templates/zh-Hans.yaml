@@ -337,6 +337,55 @@ events:
 
       请打开办件，查看是哪一事项，以及部门可以怎样处理。
 
+  ticket.booked:
+    subject: "预约成功：{{ item }}"
+    body: |
+      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+
+      请在“我的预约”中查看要带的材料，也可以改期或取消。
+
+  ticket.moved:
+    subject: "预约已改期：{{ item }}"
+    body: |
+      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+
+      请在“我的预约”中查看要带的材料，也可以改期或取消。
+
+  ticket.tomorrow:
+    subject: "预约提醒：{{ item }}"
+    body: |
+      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+
+      请在“我的预约”中查看要带的材料，也可以改期或取消。
+
+  ticket.cancelled:
+    subject: "预约已取消：{{ item }}"
+    body: |
+      您 {{ number }} 在{{ place }}办理“{{ item }}”的预约已取消。
+
+      您可以重新预约，也可以直接到大厅取号。
+
+  ticket.hall-closed:
+    subject: "大厅临时关闭，请另选时间：{{ item }}"
+    body: |
+      很抱歉，{{ place }}当天临时关闭，您 {{ number }} 办理“{{ item }}”的预约已取消。
+
+      请在“我的预约”中另选时间。
+
+  ticket.near:
+    subject: "快轮到您了：{{ item }}"
+    body: |
+      您办理“{{ item }}”的号码是 {{ number }}。
+
+      请回到等候区，留意叫号。
+
+  ticket.called:
+    subject: "轮到您了，请到 {{ place }} 号窗口：{{ item }}"
+    body: |
+      请 {{ number }} 到 {{ place }} 号窗口办理“{{ item }}”。
+
+      请准备好证件。
+
   reminder.apply-now:
     subject: "今天起可以申请了：{{ item }}"
     body: |

@@ -21,6 +21,8 @@ _HALL: Final = re.compile(
 _WHEN_OR_WHERE: Final = re.compile(
     "(?:办公|上下班|上班|下班|营业|开放|开门|作息|对外|窗口)时间|几点钟?|几时|开门|关门|午休|中午|周末|双休日?|节假日|假期|放假"
     "|(?:周|星期|礼拜)[一二三四五六日天]|(?:今天|明天|后天|现在|春节|过年|国庆节?|元旦|五一|什么时候|什么时间)(?=.*(?:[上下]班|开|休息))"
+    "|(?:网上|在线|现场|怎么|如何|取消)?(?:预约|排队|取号|叫号|排号)"
+    r"|\b(?:book(?: a time|ings?)|queue|take a number)\b"
     "|地址|位置|怎么走|怎么去|路线|导航|在哪[里儿]?$|在什么地方$|喺边度?"
     r"|\b(?:(?:opening|office|business) (?:hours?|times?)|hours|open|opens|what time|weekends?|saturdays?|sundays?"
     r"|holidays?|lunch(?: break)?|address|location|directions|where)\b"
