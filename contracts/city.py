@@ -247,3 +247,8 @@ def office_code(department: str, region: str) -> str:
 
 def empty_directory() -> Directory:
     return {"regions": [], "departments": [], "offices": [], "halls": [], "referrals": []}
+
+
+def serves(line: Line, item: str, department: str) -> bool:
+    items, departments = line.get("items", ()), line.get("departments", ())
+    return item in items or department in departments or not (items or departments)

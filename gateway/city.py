@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Final
 
 from chassis.domain import shared_lists
 from chassis.util.poll_intervals import scaled
-from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code
+from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
 from contracts.errors import ServiceUnavailable
-from contracts.regions import significant
+from contracts.regions import is_within, significant
 from gateway.rpc_methods import cases
 
 if TYPE_CHECKING:
@@ -78,6 +78,16 @@ class CurrentCity:
     def has_office_within(self, department: str, area: str) -> bool:
         """Whether a department has an open office in this area or a part of it. A township counts as its county."""
         return (department, significant(area)) in self._office_areas
+
+    def can_book(self, item: str, department: str, region: str) -> bool:
+        """Whether to offer booking for an item. `cases` decides where and when."""
+        return any(
+            line["bookable"] and serves(line, item, department)
+            for hall in self.open_halls
+            for line in hall.get("lines", ())
+            if (not region or is_within(region, hall["region"]))
+            and department in (hall.get("departments") or [department])
+        )
 
     def hall(self, code: str | None) -> Hall | None:
         return self._halls.get(code or "")

@@ -57,6 +57,7 @@ from gateway.pages.city.routes import ROUTERS as CITY
 from gateway.pages.counter import (
     account_recovery,
     application_form,
+    booked_day,
     identity_check,
     queue,
     receipt,
@@ -106,6 +107,7 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
+from gateway.pages.halls import bookings
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.item_editor import agreement as item_agreement
@@ -207,6 +209,8 @@ for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
     # not at a kiosk, since people do not stay there
     _add(live_updates.router, prefix)
     _add(receipts.router, prefix)
+    _add(bookings.router, prefix)
+_add(booked_day.router)
 for prefix in ("", APP_CHANNEL.base):
     _add(preview.router, prefix)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):

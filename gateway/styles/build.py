@@ -16,6 +16,7 @@ MODULES = HERE / "node_modules"
 BUILD = HERE.parent / "static" / "build"
 SHEETS = (
     "onehall",
+    "booking",
     "confirmation",
     "service",
     "filing",

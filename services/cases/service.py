@@ -52,6 +52,7 @@ from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
+from services.cases.halls.booking_service import BookingEntrypoints
 from services.cases.halls.service import TicketEntrypoints
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
@@ -109,6 +110,7 @@ class CasesService(
     ProgressEntrypoints,
     ApplicantContactEntrypoints,
     ReminderEntrypoints,
+    BookingEntrypoints,
     DuplicateClaimEntrypoints,
     ResultEntrypoints,
     FailedSearchEntrypoints,

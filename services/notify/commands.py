@@ -6,8 +6,8 @@ import uuid
 from datetime import date
 from typing import Any, Final
 
-from chassis.domain.working_days import day_of
 from chassis.db.database import Session
+from chassis.domain.working_days import day_of
 from chassis.util import clock
 from contracts import security
 from contracts.actors import Actor

@@ -73,6 +73,8 @@ EXAMPLE = {
     "outcome": "provided",
     "joint": "202611240000020",
     "joint_item": "birth",
+    "label": "2026-11-25 09:00",
+    "place": "civic-centre",
     "successor": "residence-permit-330102",
     "answer": "7c9e6679-7425-40de-944b-e07fc1f90ae7",
     "faults": "/valid_until:future",

@@ -151,6 +151,14 @@ def update(session: Session, cipher: DataCipher, draft: Draft) -> None:
     session.execute(_UPDATE, _values(draft, cipher))
 
 
+def keep_until(session: Session, draft_id: str, applicant: str, until: datetime) -> None:
+    statement = text(
+        "UPDATE drafts SET expires_at = :until"
+        " WHERE id = CAST(:id AS uuid) AND applicant = :applicant AND expires_at < :until"
+    )
+    session.execute(statement, {"id": draft_id, "applicant": applicant, "until": until})
+
+
 def delete(session: Session, draft_id: str, applicant: str, item: str | None = None) -> None:
     """Delete the draft. If `item` is given, delete it only if it is a draft of that item."""
     session.execute(_DELETE, {"id": draft_id, "applicant": applicant, "item": item})

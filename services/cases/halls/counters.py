@@ -12,7 +12,7 @@ from sqlalchemy import Row, select, text
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from contracts.tickets import MAX_COUNTER, QueuedTicket, QueueView
-from services.cases.halls import store
+from services.cases.halls import notices, store
 from services.cases.halls.lines import require_line
 from services.cases.halls.order import in_calling_order
 from services.cases.halls.store import Day, Ticket, counters
@@ -68,6 +68,9 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
     called = store.change(
         tx.session, first, state="called", counter=counter.number, calls=first.calls + 1, called_at=tx.now
     )
+    notices.notify(tx, called, "called")
+    if len(order) > notices.NEAR + 1:
+        notices.notify(tx, order[notices.NEAR + 1], "near")
     return _listed(called)
 
 

@@ -1,4 +1,4 @@
-"""What a line serves and when. Slots are computed from its hours, and never stored."""
+"""When a line is open. Slots are computed from its hours, and never stored."""
 
 from __future__ import annotations
 
@@ -24,11 +24,6 @@ def require_line(hall: Hall, letter: str) -> Line:
     if letter not in hall.lines:
         raise NotFound("line", letter)
     return hall.lines[letter]
-
-
-def serves(line: Line, item: str, department: str) -> bool:
-    items, departments = line.get("items", ()), line.get("departments", ())
-    return item in items or department in departments or not (items or departments)
 
 
 def slots(line: Line, day: date, calendar: Calendar) -> list[datetime]:

@@ -12,7 +12,6 @@ from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
 from contracts import security
-from services.notify.preferences.topics import TURN_LIFETIME, YOUR_TURN
 from services.notify.account_rendering import (
     render_code,
     render_invitation,
@@ -35,7 +34,9 @@ from services.notify.preferences.topics import (
     DIGESTS,
     IN_WORK_DIGEST,
     REQUESTS,
+    TURN_LIFETIME,
     WORK_DIGEST,
+    YOUR_TURN,
     is_by_letter,
     is_still_true,
 )

@@ -93,6 +93,7 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
         *topics.OF_APPOINTMENTS,
         *topics.OF_REVOCATIONS,
         *topics.OF_COMPANIES,
+        *topics.OF_TICKETS,
     }
 
 

@@ -104,7 +104,7 @@ def halls_of(q):
 
 def test_questions_about_a_hall_find_the_halls_first():
     about_any = (
-        "政务大厅几点开门|地址|周末能办吗|上班时间|你们几点下班？|周六上班吗|中午休息吗|办事大厅在哪里|"
+        "预约|排队取号|網上預約|政务大厅几点开门|地址|周末能办吗|上班时间|你们几点下班？|周六上班吗|中午休息吗|办事大厅在哪里|"
         "政务服务中心电话|今天开门吗|国庆节上班吗|民政局地址|政務大廳幾點開門|週末能辦嗎|opening hours|"
         "Are you open on Saturday?|address|where is the hall|zhengwu dating|政务大厅有停车场吗"
     )

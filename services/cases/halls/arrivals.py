@@ -1,0 +1,48 @@
+"""Check-in: a booking gets its number. Whoever comes much too early or too late waits like a walk-in."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import ColumnElement
+
+from chassis.domain.places import Hall
+from chassis.domain.working_days import LOCAL
+from contracts.errors import InvalidInput, NotFound
+from contracts.tickets import TicketView
+from services.cases.halls import store, tickets
+from services.cases.transaction import Transaction
+
+EARLY: Final = timedelta(minutes=30)
+LATE: Final = timedelta(minutes=15)
+_OPEN: Final = ("booked", "waiting", "called", "serving")
+
+
+def check_in(tx: Transaction, hall: str, code: str) -> TicketView:
+    """A repeated scan returns the same ticket."""
+    digits = "".join(str(int(each)) for each in code if each.isdecimal())
+    return _arrive(tx, tickets.require_issuer(tx, hall), store.tickets.c.code == digits)
+
+
+def check_in_person(tx: Transaction, accounts: list[str]) -> TicketView:
+    """Check in the next booking of the person whose card a clerk has read."""
+    return _arrive(tx, tickets.require_clerk(tx), store.tickets.c.account.in_(accounts))
+
+
+def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketView:
+    day = tickets.lock_today(tx, here)
+    hall, today = day.hall, day.day
+    found = store.find(tx.session, which, store.tickets.c.state.in_(_OPEN))
+    if not found:
+        raise NotFound("booking", "-")
+    # a card that is read twice must not use up the person's later booking
+    ticket = min(found, key=lambda each: ((each.hall, each.day) != (hall, today), each.starts_at or tx.now))
+    starts_at = ticket.starts_at or tx.now
+    if (ticket.hall, ticket.day) != (hall, today):
+        booked = {"hall": ticket.hall, "starts_at": starts_at.astimezone(LOCAL).isoformat()}
+        raise InvalidInput([{"pointer": "/code", "rule": "elsewhere", "value": booked}])
+    if ticket.state == "booked":
+        is_on_time = starts_at - EARLY <= tx.now <= starts_at + LATE
+        ticket = tickets.arrive(tx, day, ticket, starts_at=starts_at if is_on_time else None)
+    return tickets.view(tx, ticket)
