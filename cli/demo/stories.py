@@ -28,7 +28,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.net.ca_bundle import authorities
 from chassis.util.state_folder import state_folder
-from cli.demo import cross_region_story, external_login_story, joint_case_story, rating_story, texts
+from cli.demo import cross_region_story, external_login_story, hall_story, joint_case_story, rating_story, texts
 from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.joint_case_story import JointStory
 from cli.demo.mailbox import Mailbox
@@ -98,6 +98,7 @@ def play() -> None:
         story = play_story(base)
         birth, abroad = play_departments(base)
         rated = play_bad_rating(base)
+        visit = hall_story.play(base)
         signed_in = external_login_story.play(base)
     except (StoryBroken, SignInFailed, LookupError, httpx2.HTTPError) as error:
         sys.exit(f"the demo has failed: {error}")
@@ -105,6 +106,7 @@ def play() -> None:
     joint_case_story.print_story(birth)
     cross_region_story.print_story(abroad)
     rating_story.print_story(rated)
+    hall_story.print_story(visit)
     external_login_story.print_story(signed_in)
 
 

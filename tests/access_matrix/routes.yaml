@@ -36,6 +36,7 @@ objects:
   document: applicant clerks department
   joint-case: citizen counter clerks department
   draft: applicant
+  booking: applicant clerk
   document-of-draft: applicant
   draft-with-register: citizen counter
   upload: applicant
@@ -276,6 +277,12 @@ routes:
   GET /drafts/{draft}: {names: draft}
   POST /drafts/{draft}: {names: draft, sends: {item: residence-permit}, tells: begun-by-its-page}
   POST /drafts/{draft}/renew: {names: draft}
+  GET /bookings/{booking}: {names: booking}
+  GET /bookings/{booking}/calendar: {names: booking}
+  GET /bookings/{booking}/move: {names: booking}
+  POST /bookings/{booking}/move: {names: booking}
+  GET /bookings/{booking}/cancel: {names: booking}
+  POST /bookings/{booking}/cancel: {names: booking}
   GET /drafts/{draft}/delete: {names: draft}
   POST /drafts/{draft}/delete: {names: draft, once: true}
   POST /drafts/{draft}/qr: {names: draft}
@@ -453,6 +460,8 @@ open:
   - GET /halls/{hall}
   - GET /items/{code}
   - GET /items/{code}/forms/{document}/{kind}
+  - GET /items/{code}/book
+  - POST /items/{code}/book
   - GET /items/{code}/apply
   - POST /items/{code}/apply
   - POST /items/{code}/confirmation

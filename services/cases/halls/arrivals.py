@@ -11,7 +11,7 @@ from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL
 from contracts.errors import InvalidInput, NotFound
 from contracts.tickets import TicketView
-from services.cases.halls import store, tickets
+from services.cases.halls import bookings, store, tickets
 from services.cases.transaction import Transaction
 
 EARLY: Final = timedelta(minutes=30)
@@ -38,11 +38,15 @@ def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketVi
         raise NotFound("booking", "-")
     # a card that is read twice must not use up the person's later booking
     ticket = min(found, key=lambda each: ((each.hall, each.day) != (hall, today), each.starts_at or tx.now))
+    if ticket.hall == hall and ticket.day > today:
+        # a time just after midnight can be checked in before it
+        ticket = bookings.lock(tx, ticket)
     starts_at = ticket.starts_at or tx.now
-    if (ticket.hall, ticket.day) != (hall, today):
+    is_on_time = starts_at - EARLY <= tx.now <= starts_at + LATE
+    if ticket.hall != hall or not (ticket.day == today or (is_on_time and ticket.day > today)):
         booked = {"hall": ticket.hall, "starts_at": starts_at.astimezone(LOCAL).isoformat()}
         raise InvalidInput([{"pointer": "/code", "rule": "elsewhere", "value": booked}])
     if ticket.state == "booked":
-        is_on_time = starts_at - EARLY <= tx.now <= starts_at + LATE
-        ticket = tickets.arrive(tx, day, ticket, starts_at=starts_at if is_on_time else None)
+        here_today = store.change(tx.session, ticket, day=today, starts_at=starts_at if is_on_time else None)
+        ticket = tickets.arrive(tx, day, here_today)
     return tickets.view(tx, ticket)

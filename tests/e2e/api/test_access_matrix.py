@@ -21,6 +21,7 @@ from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from services.identity.demo import PARTICULARS
 from tests.access_matrix import callers
+from tests.access_matrix.booking_objects import BookingObjects
 from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
 from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.department_objects import OfficeObjects
@@ -78,7 +79,11 @@ def objects(
     with listening(webhook_ca) as endpoint, closing(of_person) as of_citizen:
         of_partner = PartnerObjects(everybody["partner"])
         yield Objects(
-            of_citizen, MembershipObjects(everybody), of_partner, OfficeObjects(everybody, endpoint.url, register)
+            of_citizen,
+            MembershipObjects(everybody),
+            BookingObjects(everybody["citizen"]),
+            of_partner,
+            OfficeObjects(everybody, endpoint.url, register),
         )
 
 

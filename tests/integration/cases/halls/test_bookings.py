@@ -23,6 +23,7 @@ ITEM, DAY = "residence-permit", "2026-03-04"
 NINE, TEN = f"{DAY}T09:00:00+08:00", f"{DAY}T10:00:00+08:00"
 VISIT = datetime.fromisoformat(NINE)
 NOW = VISIT - timedelta(days=2)
+OPENING = {"periods": [{"days": "working", "times": [["09:00", "12:00"]]}]}
 LINE = {"letter": "A", "name": {}, "minutes": 10, "places": 5, "bookable": 3, "opening": OPENING}
 PLACES = replace(EVERYWHERE_ONE_REGION, halls={code: Hall(code, "511602", {}, lines={"A": LINE}) for code in "abcd"})
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",), hall="a")
@@ -147,3 +148,11 @@ def test_check_in_gives_one_number_and_the_call_is_sent(city, minutes, keeps_tim
     city.do(CLERK, counters.choose_counter, 1, ["A"], now=now)
     assert city.do(CLERK, counters.call_next, None, now=now)["is_booked"] == keeps_time
     assert city.told("called") == [wang.subject]
+
+
+def test_a_time_at_midnight_is_checked_in_before_it(city, monkeypatch):
+    monkeypatch.setitem(LINE, "opening", {"periods": [{"days": "working", "times": [["00:00", "24:00"]]}]})
+    wang, midnight = person(), VISIT.replace(hour=0)
+    city.book(wang, midnight.isoformat())
+    arrived = city.do(CLERK, arrivals.check_in_person, [wang.subject], now=midnight - timedelta(minutes=5))
+    assert arrived["number"] == "A001"

@@ -16,7 +16,9 @@ from services.notify.sender.staleness import is_too_late
 @pytest.fixture
 def session(notify_database):
     with notify_database.transaction() as session:
-        session.execute(text("DELETE FROM deliveries; INSERT INTO providers (name) VALUES ('push') ON CONFLICT DO NOTHING"))
+        session.execute(
+            text("DELETE FROM deliveries; INSERT INTO providers (name) VALUES ('push') ON CONFLICT DO NOTHING")
+        )
         yield session
 
 

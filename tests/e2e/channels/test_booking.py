@@ -1,0 +1,89 @@
+"""A citizen begins a form at home, books, arrives and is called, and the clerk files the form without typing."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from cli.demo import hall_story
+from services.identity.demo import ACCOUNTS, PARTICULARS
+from tests.support.browsers.page_client import browsing, text_of
+from tests.support.checks.accessibility import require_for_everybody
+from tests.support.e2e.counter import CARD, ITEM, at_counter, history
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
+
+pytestmark = pytest.mark.slow
+
+
+def press(page, key):
+    follow(page.get_by_role("button", name=words_of(page)(key), exact=True))
+
+
+def test_from_a_draft_at_home_to_the_receipt_at_the_counter(browser, base, people):  # noqa: F811
+    name = next(account.name for account in ACCOUNTS if account.username == "citizen2")
+    form = people.example(ITEM.code) | {"full_name": name, "id_number": CARD}
+    form["telephone"] = PARTICULARS["citizen2"].phone.removeprefix("+86")
+    form["birth_date"] = f"{CARD[6:10]}-{CARD[10:12]}-{CARD[12:14]}"
+    begun = people.sign_in("citizen2").post("/api/v1/drafts", json={"item": ITEM.code, "form": form})
+    draft = begun.raise_for_status().json()["id"]
+    with visiting(browser, base, "zh-Hans") as home, at_counter(browser, base, "zh-Hans") as clerk:
+        open_signed_in(home, f"/drafts/{draft}", "citizen2")
+        press(home, "booking.book-a-time")
+        require_for_everybody(home, "zh-Hans")
+        # the first time may pass meanwhile
+        home.locator("[name=starts_at]").all()[:2][-1].check()
+        press(home, "booking.book")
+        expect(home.locator("main")).to_contain_text(ITEM.description["documents"][0]["name"]["zh-Hans"])
+        desk = clerk.page
+        desk.goto("/hall/bookings")
+        desk.locator("#person").fill(home.locator("#booking-code").inner_text())
+        clerk.press("booking.check-in")
+        number = desk.locator("#arrived").inner_text()
+        desk.goto("/hall/queue")
+        if desk.locator("#counter").is_visible():
+            desk.locator("#counter").fill("9")
+            follow(desk.locator("button[value=counter]"))
+        # people of other tests may be waiting, too
+        while number not in desk.locator("#called").inner_text():
+            follow(desk.locator("button[value=next]"))
+            expect(desk.locator("#called")).to_contain_text(re.compile(r"\d{3}"))
+        home.reload()
+        expect(home.locator("h1")).to_have_text("轮到您了")
+        clerk.read(CARD)
+        expect(desk).to_have_url(re.compile(f"/drafts/{draft}/form"))
+        clerk.click(desk.locator("#file-identity"))
+        clerk.take_photo()
+        clerk.press("counter.submit-and-accept")
+        case = desk.locator(".oh-receipt__number").first.inner_text()
+    assert history(people, case)[0] == ("case.submitted", "hall", "clerk")
+
+
+def test_a_clerk_books_for_a_caller_who_moves_it_and_is_offered_other_times_when_the_hall_closes(base):  # noqa: F811
+    url = f"/items/{ITEM.code}/book"
+    with browsing(base, "citizen2") as home, browsing(base, "clerk") as clerk:
+        assert url in text_of(clerk.get(f"/items/{ITEM.code}"))
+        day = re.findall(r"day=([\d-]+)", text_of(clerk.get(url)))[-1]
+        nine = {"starts_at": f"{day}T09:00:00+08:00"}
+        assert "No account has this number" in clerk.post(url, data=nine | {"caller": "1"}).text
+        booking = clerk.post(url, data=nine | {"caller": CARD}).raise_for_status().url.path
+        invented = home.post(f"{booking}/move", data={"starts_at": f"{day}T09:01:00+08:00"})
+        assert (invented.status_code, f"{day}T10:00" in invented.text) == (409, True)
+        home.post(f"{booking}/move", data={"starts_at": f"{day}T10:00:00+08:00"}).raise_for_status()
+        assert f"\r\nDTSTART:{day.replace('-', '')}T020000Z\r\n" in home.get(f"{booking}/calendar").text
+        assert "10:00" in text_of(home.get(f"{booking}/cancel"))
+        assert "Its bookings (1)" in text_of(clerk.get(f"/hall/bookings/close?day={day}"))
+        assert "Open again" in text_of(clerk.post(f"/hall/bookings/close?day={day}"))
+        clerk.post(f"/hall/bookings/reopen?day={day}").raise_for_status()
+        assert "Choose another time" in text_of(home.get("/bookings"))
+
+
+def test_the_demo_plays_it_and_the_case_can_be_booked_for(base, people):  # noqa: F811
+    case = hall_story.play(base).case
+    assert history(people, case, "citizen")[0] == ("case.submitted", "hall", "clerk")
+    with browsing(base, "citizen") as home:
+        url = f"/items/{hall_story.ITEM}/book?case={case}"
+        assert url in text_of(home.get(f"/cases/{case}"))
+        day = re.findall(r"day=([\d-]+)", text_of(home.get(url)))[1]
+        booked = home.post(url, data={"hall": "civic-centre", "starts_at": f"{day}T09:00:00+08:00"})
+        assert f'href="/cases/{case}"' in text_of(booked)
+        assert "Booking cancelled" in text_of(home.post(f"{booked.url.path}/cancel"))
