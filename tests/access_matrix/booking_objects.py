@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from datetime import date, timedelta
+from datetime import UTC, datetime, timedelta
 
 from tests.access_matrix.callers import Caller
 from tests.access_matrix.objects import Parameters
@@ -15,7 +15,7 @@ class BookingObjects:
 
     def booking(self) -> Parameters:
         """An account has one booking in a line, so each call returns the same one."""
-        url, day = "/items/residence-permit/book", date.today() + timedelta(days=3)
+        url, day = "/items/residence-permit/book", datetime.now(UTC).date() + timedelta(days=3)
         choice = {"hall": "civic-centre", "starts_at": f"{day}T09:00:00+08:00"}
         self._browser.post(url, data=choice)
         return {"booking": re.findall(r'href="/bookings/([\w-]+)"', self._browser.get("/bookings").text)[0]}

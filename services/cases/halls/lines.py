@@ -27,8 +27,9 @@ def require_line(hall: Hall, letter: str) -> Line:
 
 
 def slots(line: Line, day: date, calendar: Calendar) -> list[datetime]:
-    """Return when the visits of a day begin. There are none in a year whose holidays are not announced."""
-    if not calendar.knows(day.year):
+    """Return when the visits of a day begin. There are none in a year whose holidays are not announced, unless
+    holidays make no difference to the line."""
+    if not calendar.knows(day.year) and _follows_calendar(line):
         return []
     visit = timedelta(minutes=line["minutes"])
     return [start + visit * n for start, end in _spans(line, day, calendar) for n in range((end - start) // visit)]
@@ -38,6 +39,12 @@ def is_open(line: Line, now: datetime, calendar: Calendar) -> bool:
     """Whether the line issues numbers. It also does in the lunch break, when people wait for the afternoon."""
     spans = _spans(line, day_of(now), calendar)
     return bool(spans) and spans[0][0] <= now < spans[-1][1]
+
+
+def _follows_calendar(line: Line) -> bool:
+    periods = line["opening"]["periods"]
+    days = [each["days"] for each in periods if each["times"] == periods[0]["times"] and "season" not in each]
+    return not (len(days) == len(periods) and list(range(1, 8)) in days and "holidays" in days)
 
 
 def _spans(line: Line, day: date, calendar: Calendar) -> list[tuple[datetime, datetime]]:

@@ -11,12 +11,13 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.domain.places import Hall
+from chassis.domain.working_days import Weekdays
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import load_draft
-from services.cases.halls import arrivals, booking_queries, booking_times, bookings, counters, notices
+from services.cases.halls import arrivals, booking_queries, booking_times, bookings, counters, lines, notices
 from tests.support.cases.transactions import opened, transaction
 
 ITEM, DAY = "residence-permit", "2026-03-04"
@@ -156,3 +157,13 @@ def test_a_time_at_midnight_is_checked_in_before_it(city, monkeypatch):
     city.book(wang, midnight.isoformat())
     arrived = city.do(CLERK, arrivals.check_in_person, [wang.subject], now=midnight - timedelta(minutes=5))
     assert arrived["number"] == "A001"
+
+
+def test_in_an_unannounced_year_only_a_line_that_ignores_holidays_is_booked():
+    class Unannounced(Weekdays):
+        def knows(self, year):
+            return False
+
+    periods = [{"days": days, "times": [["09:00", "09:10"]]} for days in ([1, 2, 3, 4, 5, 6, 7], "holidays")]
+    for own, slots in ((periods, [VISIT]), (periods[:1], [])):
+        assert lines.slots(LINE | {"opening": {"periods": own}}, VISIT.date(), Unannounced()) == slots
