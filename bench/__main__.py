@@ -30,6 +30,7 @@ from bench import (
     costs_file,
     event_latency,
     filing_cost,
+    hall_queue,
     large_database,
     logins,
     many_guides,
@@ -146,6 +147,12 @@ def report_guides(table: Table, state: Path, guides: Path | None = None) -> None
 
 def report_ratings(table: Table, state: Path) -> None:
     table.fill("a million ratings", 1800, lambda: rating_results(state))
+
+
+def report_hall(table: Table, state: Path) -> None:
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("platform", 600, lambda: start_all(platform))
+        table.fill("hall", 180, lambda: hall_queue.measure(platform))
 
 
 def report_cost(table: Table, state: Path) -> None:
@@ -359,6 +366,7 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "scale": report_scale,
     "guides": report_guides,
     "ratings": report_ratings,
+    "hall": report_hall,
     "cost": report_cost,
     "size": report_size,
     "released": partial(report_released, port=PORT),

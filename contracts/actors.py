@@ -27,6 +27,9 @@ IN_PERSON = 3
 _SELF_REGISTERED = re.compile(r"dyn-[0-9a-f]{24}")
 WORK_SCOPE = "cases:work"
 """The scope of a department's own case system. Cases can be assigned to it, as to an officer."""
+TICKETS_SCOPE = "tickets"
+"""The scope of a hall's queue machine."""
+
 FILE_SCOPE = "cases:file"
 """The scope of a partner: an organisation that files for people whom it has identified. It also needs an agreement that
 names the service item."""

@@ -14,6 +14,7 @@ _FILINGS = (
     *("submit_case", "submit_draft", "submit_joint_case", "submit_joint_draft"),
     *("identify_for_partner", "submit_for_applicant"),
 )
+_KEYED = ("issue_ticket", "report_ticket")
 _READ_ENDPOINTS = ("jwks", "configuration")
 
 
@@ -22,7 +23,7 @@ def is_repeatable(method: str, arguments: Sequence[object]) -> bool:
     filed, because such an RPC always has an idempotency key, or a partner's own number for the case."""
     if method == "answer_protocol":
         return bool(arguments) and arguments[0] in _READ_ENDPOINTS
-    return method in _FILINGS or method.startswith(_READS)
+    return method in _FILINGS or method in _KEYED or method.startswith(_READS)
 
 
 def is_read(method: str, arguments: Sequence[object]) -> bool:

@@ -137,6 +137,8 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.rpc = rpc
     app.state.tokens = tokens
     app.state.upstreams = ExternalLoginClient(settings)
+    app.state.boards = TimedCache(seconds=1, size=1000)
+    app.state.hall_waits = TimedCache(seconds=30, size=1000)
     app.state.items = Items(rpc)
     store = FileStore(settings.files_url, settings.files_options)
     scanner = Clamd(settings.clamd) if settings.clamd else NoScanner()
@@ -155,6 +157,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.sign_in_cipher = make_cipher("sign-in")
     app.state.wechat_cipher = make_cipher("wechat")
     app.state.opener_cipher = make_cipher("opened-by")
+    app.state.pairing_cipher = make_cipher("kiosk-pairing")
     app.state.card_cipher = make_cipher("card")
     app.state.ticket_cipher = make_cipher("phone-ticket")
     app.state.download_cipher = make_cipher("download")

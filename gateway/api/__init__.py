@@ -10,7 +10,7 @@ from gateway.api.department import standard_texts, statistics, subscriptions, we
 from gateway.api.documents import declarations, documents, evidence, resumable_uploads
 from gateway.api.feedback import messages, rectifications
 from gateway.api.filing import drafts, service_items, shared_lists
-from gateway.api.halls import halls
+from gateway.api.halls import halls, tickets
 from gateway.api.internal import contacts, otp_delivery
 from gateway.api.joint import joint_cases
 from gateway.api.ratings import encounters, pictures, ratings
@@ -55,6 +55,7 @@ ROUTERS = tuple(
         standard_texts,
         pictures,
         halls,
+        tickets,
         shared_lists,
     )
 )

@@ -14,7 +14,7 @@ from fastapi.security import (
 )
 from fastapi.security.http import HTTPBase
 
-from contracts.actors import FILE_SCOPE, WORK_SCOPE, Actor
+from contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
 from contracts.errors import SessionEnded
 from contracts.evidence import ANSWER_SCOPE
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
@@ -32,6 +32,7 @@ SCOPES = {
     FILE_SCOPE: "File cases for people whom the organisation has identified (programs of partners with an agreement)",
     "events": "Subscribe to the events of cases (programs of departments and of organisations with an agreement)",
     ANSWER_SCOPE: "Answer requests for evidence (programs of organisations with an agreement)",
+    TICKETS_SCOPE: "Issue and report the tickets of a hall (queue machines)",
     "codes": "Read one-time codes that wait to be sent (programs of the platform only)",
     "contacts": "Read how accounts are reached (programs of the platform only)",
 }

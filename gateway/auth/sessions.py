@@ -48,6 +48,7 @@ NEW_TEXT_SIZE = "onehall_new_text_size"
 """The cookie with a text size that was chosen within the last half minute. Pages use it for as long as a process of the
 gateway may still have the previous choice cached (`FRESH_SECONDS`)."""
 KIOSK, KIOSK_WAIT, KIOSK_NAME = "onehall_kiosk", "onehall_kiosk_wait", "onehall_kiosk_name"
+KIOSK_PAIRING = "onehall_kiosk_pairing"
 KIOSK_CODE, KIOSK_HALL = "onehall_kiosk_code", "onehall_kiosk_hall"
 DISTRICT, SESSION_DISTRICT = "onehall_district", "onehall_session_district"
 """The cookies with the district that somebody has chosen on their own device, and at a kiosk or counter."""

@@ -107,7 +107,7 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
-from gateway.pages.halls import bookings
+from gateway.pages.halls import board, bookings, figures, kiosk_tickets
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
 from gateway.pages.item_editor import agreement as item_agreement
@@ -219,7 +219,7 @@ for prefix in ("", HALL_CHANNEL.base):
     _add(staff_guide.router, prefix)
 for prefix in ("/account", VISIT_CHANNEL.base):
     _add(postal_address.router, prefix)
-for part in (start, sign_in_by_phone, sign_in_by_qr, session_timeout, kiosk_progress):
+for part in (start, sign_in_by_phone, sign_in_by_qr, session_timeout, kiosk_progress, kiosk_tickets, board, figures):
     _add(part.router)
 for part in (device_approval, sign_in_and_visits, app, manifest_and_service_worker, offline):
     _add(part.router)

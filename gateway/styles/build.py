@@ -24,6 +24,7 @@ SHEETS = (
     "staff-case",
     "counter",
     "kiosk",
+    "board",
     "certificates",
     "mending",
     "item-preview",

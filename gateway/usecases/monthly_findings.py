@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 from urllib.parse import urlencode
 
+from contracts.hall_board import LongWaits
+from gateway import city
 from gateway.i18n import Catalogue
 
 MAX_SHOWN: Final = 3
@@ -58,12 +60,18 @@ class Finding:
         """What the finding is about. The page shows one finding for each subject. All visits to the counter are one
         subject: they occur for every service, and would otherwise hide worse problems. A topic that people raise both
         in ratings and in messages is one subject, too."""
-        return self.facts.get("said") or (self.kind if self.kind == "counter" else self.evidence)
+        return self.facts.get("said") or (self.kind if self.kind in ("counter", "long-wait") else self.evidence)
 
     @property
     def unit(self) -> str:
         """What is counted: `cases`, `people` or `searches`."""
-        return "people" if self.kind.startswith("said-") else "searches" if self.kind == "search" else "cases"
+        return (
+            "people"
+            if self.kind.startswith(("said-", "long-wait"))
+            else "searches"
+            if self.kind == "search"
+            else "cases"
+        )
 
 
 def list_findings(found: Found, topics: Found | None, translate: Catalogue, *, may_read: bool) -> list[Finding]:
@@ -72,6 +80,7 @@ def list_findings(found: Found, topics: Found | None, translate: Catalogue, *, m
     owner_filters = {name: found[name] for name in ("department", "region") if found.get(name)}
     every = [_of_cases(each, owner_filters, translate, is_own=may_read) for each in found["findings"]]
     every += [_of_search(each) for each in found["searches"]]
+    every += [_of_waits(each, translate) for each in found.get("waits", ())]
     every += _of_texts(topics, translate, may_read=may_read) if topics else ()
     # a newer release of a service may find what this gateway has no translation for
     known = (each for each in every if each.people >= MIN_PEOPLE and f"finding.{each.kind}" in translate)
@@ -106,6 +115,17 @@ def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalog
         filed=found.get("filed"),
         outcomes=Counter(found.get("outcomes")).most_common(),
     )
+
+
+def _of_waits(found: LongWaits, translate: Catalogue) -> Finding:
+    hall = city.current().hall(found["hall"])
+    facts = {
+        "hall": translate.pick(hall["name"]) if hall else found["hall"],
+        "line": translate.pick(found["line_name"]),
+        "minutes": str(found["minutes"]),
+    }
+    change = Change("board.see-hours", f"/halls/{found['hall']}#waits")
+    return Finding("long-wait", found["count"], None, None, facts, change=change)
 
 
 def _change(kind: str, found: Found, owner_filters: Mapping[str, str] | None) -> Change | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from contracts.actors import FILE_SCOPE, WORK_SCOPE
+from contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
 from contracts.id_numbers import with_check_digit
 from services.identity import platform_clients
@@ -98,6 +98,15 @@ def _clients(base_url: str, secret_hash: str) -> tuple[Client, ...]:
         ),
         *(_organisation(code, name, ANSWER_SCOPE, secret_hash) for code, name in ORGANISATIONS.items()),
         *(_organisation(code, name, FILE_SCOPE, secret_hash) for code, name in PARTNERS.items()),
+        Client(
+            "queue-machine",
+            "排队叫号机",
+            secret_hash,
+            SECRET_AUTH_METHODS,
+            grants=(CLIENT_CREDENTIALS,),
+            scopes=(TICKETS_SCOPE,),
+            hall="civic-centre",
+        ),
         Client(
             "rp-test",
             "Relying party of the tests",

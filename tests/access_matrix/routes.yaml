@@ -457,7 +457,16 @@ open:
   - GET /api/v1/items/{code}/known-answers
   - GET /api/v1/lists/{code}
   - GET /api/v1/halls/{hall}
+  - GET /api/v1/halls/{hall}/board
+  - GET /api/v1/halls/{hall}/lines
   - GET /halls/{hall}
+  - GET /halls/{hall}/board
+  # a hall is public. `tests/integration/gateway/test_hall_devices.py` tries who may call these five
+  - GET /halls/{hall}/figures
+  - GET /api/v1/halls/{hall}/bookings
+  - POST /api/v1/halls/{hall}/arrivals
+  - POST /api/v1/halls/{hall}/tickets
+  - PUT /api/v1/halls/{hall}/tickets/{key}
   - GET /items/{code}
   - GET /items/{code}/forms/{document}/{kind}
   - GET /items/{code}/book
@@ -500,6 +509,7 @@ open:
 
 # Whoever has the secret in the address, or the code of the case, may. Tests of their own try wrong ones.
 secret:
+  - GET /tickets/{ticket}
   - POST /bring/papers/{document}
   - GET /api/v1/progress/{number}
   - GET /api/v1/verify/{code}

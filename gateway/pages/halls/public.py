@@ -11,8 +11,12 @@ from starlette.responses import Response
 from chassis.domain.opening_hours import format_clauses
 from chassis.domain.working_days import day_of
 from contracts.city import Hall
+from contracts.errors import ServiceUnavailable
+from contracts.hall_board import HallWaits
 from gateway import city
+from gateway.cache import TimedCache
 from gateway.pages.halls.hours_text import days_text, status_text
+from gateway.rpc_methods import cases
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches
@@ -70,8 +74,18 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         days=days_text(found["opening"], calendar, today, DAYS_SHOWN, translate) if calendar else [],
         unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
         usual=_usual_hours(found, page, today),
+        waits=await _waits(page, hall) if found.get("lines") else None,
         map_url=map_url_of(found),
         departments=[
             (each, city.current().office(each["code"], found["region"][:6])) for each in departments_at(found)
         ],
     )
+
+
+async def _waits(page: Page, hall: str) -> HallWaits | None:
+    cache: TimedCache[HallWaits] = page.request.app.state.hall_waits
+    try:
+        return await cache.get(hall, lambda: page.rpc.call(cases.get_hall_waits, hall))
+    except ServiceUnavailable:
+        # the address and the hours are still of use
+        return None

@@ -9,6 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_NAME, LANGUAGE_SECONDS
+from gateway.pages.halls.kiosk_tickets import paired_kiosk
 from gateway.pages.home import index
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.page import Page, ThisPage
@@ -39,7 +40,12 @@ async def show_start(page: ThisPage, filters: index.Filters, place: Words = "", 
     own = city.current().hall(hall or page.cookies.read(page.request, KIOSK_HALL))
     halls = [each["code"] for each in city.current().open_halls] if hall and not own else None
     response = page.render(
-        "kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES, hall=own, valid_halls=halls
+        "kiosk/start.html",
+        kiosk_name=name_of(page, place),
+        choices=CHOICES,
+        hall=own,
+        valid_halls=halls,
+        is_paired=paired_kiosk(page) is not None,
     )
     if own:
         # set at each visit, or it would expire after a year

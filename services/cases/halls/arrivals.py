@@ -8,7 +8,7 @@ from typing import Final
 from sqlalchemy import ColumnElement
 
 from chassis.domain.places import Hall
-from chassis.domain.working_days import LOCAL
+from chassis.domain.working_days import LOCAL, day_of
 from contracts.errors import InvalidInput, NotFound
 from contracts.tickets import TicketView
 from services.cases.halls import bookings, store, tickets
@@ -31,7 +31,9 @@ def check_in_person(tx: Transaction, accounts: list[str]) -> TicketView:
 
 
 def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketView:
-    day = tickets.lock_today(tx, here)
+    # a machine that calls replaces the number with its own (`devices.report_ticket`)
+    is_machine = tx.actor.subject == tx.actor.client and tx.actor.channel != "kiosk"
+    day = store.lock_day(tx.session, here.code, day_of(tx.now)) if is_machine else tickets.lock_today(tx, here)
     hall, today = day.hall, day.day
     found = store.find(tx.session, which, store.tickets.c.state.in_(_OPEN))
     if not found:

@@ -26,6 +26,11 @@ def require_line(hall: Hall, letter: str) -> Line:
     return hall.lines[letter]
 
 
+def counters_of(hall: Hall, line: Line, staffed: int | None) -> int:
+    """Return how many counters an estimate assumes. Where a machine calls, clerks choose none here."""
+    return line["places"] if hall.machine_calls else staffed or 1
+
+
 def slots(line: Line, day: date, calendar: Calendar) -> list[datetime]:
     """Return when the visits of a day begin. There are none in a year whose holidays are not announced, unless
     holidays make no difference to the line."""

@@ -6,7 +6,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.halls import counters, retention, store, tickets
+from services.cases.halls import board, counters, devices, figures, retention, store, tickets
 
 
 class TicketEntrypoints(CasesBase):
@@ -19,6 +19,13 @@ class TicketEntrypoints(CasesBase):
     call_again = rpc_in_transaction(counters.call_again)
     finish_ticket = rpc_in_transaction(counters.finish_ticket)
     begin_serving = rpc_in_transaction(counters.begin_serving)
+    get_board = rpc_in_transaction(board.get_board)
+    get_ticket_status = rpc_in_transaction(board.get_ticket_status)
+    issue_ticket = rpc_in_transaction(devices.issue_ticket)
+    report_ticket = rpc_in_transaction(devices.report_ticket)
+    get_booked_times = rpc_in_transaction(devices.get_booked_times)
+    get_hall_waits = rpc_in_transaction(figures.get_hall_waits)
+    get_hall_figures = rpc_in_transaction(figures.get_hall_figures)
 
     @on_due(store.DAY_END)
     def on_hall_day_over(self, session: Session, due: Due) -> None:

@@ -147,3 +147,13 @@ def get(session: Session, ticket: str) -> Ticket | None:
 def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]:
     in_states = [tickets.c.state.in_(states)] if states else []
     return find(session, tickets.c.hall == hall, tickets.c.day == day, *in_states)
+
+
+def waiting_beside(session: Session, ticket: Ticket) -> list[Ticket]:
+    """Return who waits in the ticket's line. Every phone polls this, so only what decides their order is read."""
+    same: dict[str, Any] = {"hall": ticket.hall, "day": ticket.day, "line": ticket.line, "state": "waiting"}
+    columns = select(tickets.c.id.cast(Text), tickets.c["number", "priority", "starts_at", "arrived_at"])
+    return [
+        Ticket(id=key, number=number, priority=priority, starts_at=starts_at, arrived_at=arrived_at, **same)
+        for key, number, priority, starts_at, arrived_at in session.execute(columns.filter_by(**same)).all()
+    ]

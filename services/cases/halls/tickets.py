@@ -128,14 +128,14 @@ def view(tx: Transaction, ticket: Ticket) -> TicketView:
     ahead = minutes = 0
     hall = tx.places.halls.get(ticket.hall)
     if ticket.state == "waiting" and hall and ticket.line in hall.lines:
-        waiting = [
-            each for each in store.of_day(tx.session, hall.code, ticket.day, "waiting") if each.line == ticket.line
-        ]
+        waiting = store.waiting_beside(tx.session, ticket)
         order = in_calling_order(waiting, tx.now, store.calls_of(tx.session, hall.code, ticket.day).get(ticket.line, 0))
         ahead = next((place for place, each in enumerate(order) if each.id == ticket.id), 0)
         of_day = select(func.count()).select_from(store.counters).filter_by(hall=hall.code, day=ticket.day)
         staffed = tx.session.execute(of_day.where(store.counters.c.lines.contains([ticket.line]))).scalar()
-        minutes = math.ceil(ahead * hall.lines[ticket.line]["minutes"] / (staffed or 1))
+        minutes = math.ceil(
+            ahead * hall.lines[ticket.line]["minutes"] / lines.counters_of(hall, hall.lines[ticket.line], staffed)
+        )
     return TicketView(
         id=ticket.id,
         hall=ticket.hall,

@@ -9,13 +9,13 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from contracts import broker_accounts
-from contracts.actors import CHANNELS, FILE_SCOPE, WORK_SCOPE, has_registered_itself
+from contracts.actors import CHANNELS, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, has_registered_itself
 from contracts.errors import Fault, InvalidInput
 from contracts.evidence import ANSWER_SCOPE, may_answer_evidence
 from contracts.filters import is_part
 from services.identity.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
-MACHINE_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect")
+MACHINE_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect", TICKETS_SCOPE)
 """Scopes that give access to the data of everybody. Only machine clients (client credentials grant) can have them,
 because no person can give this permission."""
 
@@ -210,7 +210,10 @@ def _owner_errors(client: Client) -> list[Fault]:
 def _work_errors(client: Client) -> list[Fault]:
     """Return what is wrong with the client as a system that works on cases. Only a department's client can do so."""
     errors = []
-    if client.department is None and (WORK_SCOPE in client.scopes or client.hall is not None):
+    is_queue_machine = set(client.scopes) == {TICKETS_SCOPE}
+    if TICKETS_SCOPE in client.scopes and client.hall is None:
+        errors.append(Fault(pointer="/hall", rule="required", value=None))
+    if client.department is None and not is_queue_machine and (WORK_SCOPE in client.scopes or client.hall is not None):
         errors.append(Fault(pointer="/department", rule="required", value=None))
     if WORK_SCOPE in client.scopes and len(client.id) > MAX_ASSIGNEE_LENGTH:
         errors.append(Fault(pointer="/id", rule="maxLength", value=MAX_ASSIGNEE_LENGTH))

@@ -12,6 +12,7 @@ from contracts.errors import NotPermitted
 from contracts.regions import significant
 from services.cases.catalogue.model import ServiceItem
 from services.cases.failed_searches import queries as searches
+from services.cases.halls.figures import long_waits
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
 from services.cases.reports.statistics.calculations import percentile
@@ -47,6 +48,7 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
         "region_name": tx.places.name_of(region) if region else None,
         "as_of": time_view(tx.now),
         "findings": [_view(tx, row, first_day) for row in totals.load_findings(tx.session, scope, first_day)],
+        "waits": long_waits(tx, whose, region, first_day),
         "searches": searches.list_failed(tx, whose, region, first_day),
     }
 

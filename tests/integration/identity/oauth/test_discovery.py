@@ -238,6 +238,7 @@ def test_every_advertised_scope_can_be_granted(driver, document):
         if scope in MACHINE_SCOPES:
             # only a partner, which is no department, files cases for others
             owner = {"organisation": "city-bank"} if scope == FILE_SCOPE else {"department": "civil-affairs"}
+            owner = {"hall": "east"} if scope == "tickets" else owner
             client = driver.add_client(grants=("client_credentials",), scopes=(scope,), **owner)
             reply = driver.as_client(client.id, "token", grant_type="client_credentials", scope=scope)
             assert reply.json["scope"] == scope

@@ -22,6 +22,8 @@ PUBLIC = {
     ("GET", "/api/v1/lists/{code}"),
     ("GET", "/api/v1/halls"),
     ("GET", "/api/v1/halls/{hall}"),
+    ("GET", "/api/v1/halls/{hall}/board"),
+    ("GET", "/api/v1/halls/{hall}/lines"),
     ("GET", "/api/v1/items"),
     ("GET", "/api/v1/items/{code}"),
     ("GET", "/api/v1/progress/{number}"),

@@ -1,0 +1,139 @@
+"""The API of a hall's queue machine."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from fastapi import Header, Path, Request, Security
+from pydantic import BaseModel, ConfigDict, Field
+
+from contracts.actors import TICKETS_SCOPE, Actor
+from contracts.tickets import TicketView
+from gateway.api.authentication import Services, get_actor
+from gateway.api.router_factory import make_router
+from gateway.api.schemas import LanguageText
+from gateway.rpc_methods import cases
+
+router = make_router("halls", "/halls")
+
+Machine = Annotated[Actor, Security(get_actor, scopes=[TICKETS_SCOPE])]
+_KEY = r"^[A-Za-z0-9_-]{1,64}$"
+
+
+class HallLine(BaseModel):
+    letter: str
+    name: LanguageText
+    waiting: int
+    minutes: int = Field(description="the estimated wait of somebody who takes a number now")
+
+
+class HallLineList(BaseModel):
+    items: list[HallLine]
+
+
+class TicketCall(BaseModel):
+    number: str
+    counter: int
+    calls: int
+
+
+class HallBoard(BaseModel):
+    calls: list[TicketCall] = Field(description="the latest first")
+    lines: list[HallLine]
+
+
+class TicketRequest(BaseModel):
+    model_config = ConfigDict(extra="forbid")
+    line: str = Field(pattern="^[A-Z]$")
+
+
+class ArrivalRequest(BaseModel):
+    model_config = ConfigDict(extra="forbid")
+    code: str = Field(max_length=64, description="what the QR code of the booking holds")
+
+
+class TicketReport(BaseModel):
+    model_config = ConfigDict(extra="forbid")
+    number: str = Field(pattern="^[A-Z][0-9]{3}$", description="the line's letter and three digits")
+    state: Literal["waiting", "called", "serving", "served", "missed"]
+    counter: int | None = Field(None, ge=1, le=999)
+    revision: int = Field(ge=1, le=1_000_000)
+
+
+class Ticket(BaseModel):
+    id: UUID
+    line: str
+    number: str
+    state: str
+    counter: int | None
+    ahead: int
+    minutes: int
+    url: str = Field(description="the ticket's page, to be printed as a QR code")
+
+
+class BookedTime(BaseModel):
+    line: str
+    starts_at: datetime
+    count: int
+
+
+class BookedTimeList(BaseModel):
+    items: list[BookedTime]
+
+
+@router.get("/{hall}/lines")
+async def list_hall_lines(services: Services, hall: str) -> HallLineList:
+    return HallLineList.model_validate({"items": (await services.call(cases.get_board, hall))["lines"]})
+
+
+@router.get("/{hall}/board")
+async def get_hall_board(services: Services, hall: str) -> HallBoard:
+    return HallBoard.model_validate(await services.call(cases.get_board, hall))
+
+
+@router.post("/{hall}/tickets", status_code=201)
+async def issue_ticket(
+    request: Request,
+    services: Services,
+    actor: Machine,
+    hall: str,
+    body: TicketRequest,
+    idempotency_key: Annotated[str, Header(alias="Idempotency-Key", pattern=_KEY)],
+) -> Ticket:
+    """Take a number. The same `Idempotency-Key` gets the same ticket for the rest of the day."""
+    return _view(request, await services.by(actor).call(cases.issue_ticket, hall, body.line, idempotency_key))
+
+
+@router.post("/{hall}/arrivals")
+async def check_in_booking(
+    request: Request, services: Services, actor: Machine, hall: str, body: ArrivalRequest
+) -> Ticket:
+    """Check a booking in. A repeated request gets the same ticket."""
+    return _view(request, await services.by(actor).call(cases.check_in, hall, body.code))
+
+
+@router.put("/{hall}/tickets/{key}")
+async def report_ticket(
+    request: Request,
+    services: Services,
+    actor: Machine,
+    hall: str,
+    key: Annotated[str, Path(pattern=_KEY)],
+    body: TicketReport,
+) -> Ticket:
+    """Report a ticket of today, in a hall whose machine numbers and calls. An older revision changes nothing."""
+    report = (body.number, body.state, body.counter, body.revision)
+    return _view(request, await services.by(actor).call(cases.report_ticket, hall, key, *report))
+
+
+@router.get("/{hall}/bookings")
+async def list_booked_times(services: Services, actor: Machine, hall: str, day: date) -> BookedTimeList:
+    """List how many people have booked each time of a day."""
+    times = await services.by(actor).call(cases.get_booked_times, hall, day.isoformat())
+    return BookedTimeList.model_validate({"items": times})
+
+
+def _view(request: Request, ticket: TicketView) -> Ticket:
+    return Ticket.model_validate({**ticket, "url": f"{request.app.state.settings.base_url}/tickets/{ticket['id']}"})

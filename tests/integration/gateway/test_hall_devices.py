@@ -1,0 +1,155 @@
+"""Kiosks, queue machines, boards and waiting times, from the gateway to the database."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.database import Database
+from chassis.util import clock
+from contracts.errors import ServiceUnavailable
+from services.cases.halls import lines, store
+from tests.support.checks.openapi_conformance import Description
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.city import named, set_city
+from tests.support.gateway.fakes import GatewayClient, make_gateway_client
+from tests.support.gateway.openapi_calls import Calls, Person, api_document
+
+CODE = "civic-centre"
+HALL = f"/halls/{CODE}"
+TUESDAY = datetime.fromisoformat("2026-11-03T10:00+08:00")
+MINUTE = timedelta(minutes=1)
+
+
+class Hall:
+    def __init__(self, database: Database) -> None:
+        self.database, self.now = database, TUESDAY
+        self.browser = self.staff(None)
+        self.machine = self.caller()
+
+    def caller(self, **claims: Any) -> Person:
+        machine = {"sub": "machine", "client_id": "machine", "scope": "tickets", "hall": CODE, "roles": []}
+        return Person(self.browser, Description(api_document()), **machine | claims)
+
+    def staff(self, channel: str | None, **claims: Any) -> GatewayClient:
+        rpc = Calls(self.database, get_web_session=session_of(channel or "web", **claims))
+        rpc.answers["rating.get_said"] = ServiceUnavailable("rating")
+        client = make_gateway_client(rpc)
+        client.cookies.set("onehall_language", "en")
+        if channel:
+            client.cookies.set({"hall": "onehall_hall", "web": "onehall_web"}[channel], "s-1")
+        return client
+
+    def pairing_code(self) -> str:
+        page = self.staff("hall", roles=["clerk"], hall=CODE).get("/hall/pairing")
+        return re.findall('oh-pairing-code">([^<]+)', page.text)[0]
+
+    def take(self, key: str, line: str = "A") -> Any:
+        return self.machine.send("POST", f"{HALL}/tickets", {"Idempotency-Key": key}, json={"line": line})
+
+    def report(self, state: str, revision: int, counter: int | None = None, key: str = "k") -> Any:
+        report = {"number": "A017", "state": state, "revision": revision, "counter": counter}
+        return self.machine.send("PUT", f"{HALL}/tickets/{key}", json=report)
+
+    def add(self, **values: Any) -> None:
+        with self.database.transaction() as session:
+            store.add(session, store.Ticket(**{"hall": CODE, "line": "A", "day": TUESDAY.date()} | values))
+
+
+@pytest.fixture
+def hall(cases_database: Database, monkeypatch: pytest.MonkeyPatch) -> Hall:
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM tickets; DELETE FROM hall_days"))
+    set_city(halls=[{"code": CODE, "region": "511602", "name": named("Centre"), "lines": [{"letter": "A"}]}])
+    made = Hall(cases_database)
+    monkeypatch.setattr(clock, "now", lambda: made.now)
+    return made
+
+
+def words(page: Any) -> str:
+    return " ".join(re.sub("<[^>]+>", " ", page.text).split())
+
+
+def test_only_a_kiosk_with_a_clerks_fresh_code_gives_numbers(hall: Hall) -> None:
+    kiosk, press = hall.browser, {"line": "A", "key": "1"}
+    assert hall.staff("hall", roles=["clerk"]).get("/hall/pairing").status_code == 403
+    assert "Take a number" not in kiosk.get(f"/kiosk/?hall={CODE}").text
+    old = hall.pairing_code()
+    hall.now += 11 * MINUTE
+    for wrong in (old, "invented", "中"):
+        assert kiosk.post("/kiosk/pairing", data={"code": wrong}).status_code == 422
+    assert kiosk.post("/kiosk/ticket", data=press).status_code == 403
+
+    kiosk.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+    kiosk.post("/kiosk/end")
+    kiosk.cookies.set("onehall_language", "en")
+    assert "Take a number" in kiosk.get("/kiosk/").text
+    for _ in range(30):
+        assert "Your number A001" in words(kiosk.post("/kiosk/ticket", data=press))
+    assert kiosk.post("/kiosk/ticket", data=press).status_code == 429
+
+
+def test_a_kiosk_checks_a_booking_in_or_names_its_day(hall: Hall) -> None:
+    hall.add(state="booked", starts_at=TUESDAY, code="1234567890")
+    hall.now -= timedelta(days=1)
+    hall.browser.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+    assert "no such booking" in hall.browser.post("/kiosk/ticket", data={"code": "1"}).text
+    assert "Your booking is at Centre" in hall.browser.post("/kiosk/ticket", data={"code": "1234567890"}).text
+    hall.now = TUESDAY
+    assert "A001" in words(hall.browser.post("/kiosk/ticket", data={"code": "12345 67890"}))
+
+
+def test_a_retry_gets_the_same_number_and_a_phone_follows_it(hall: Hall) -> None:
+    first, second, again = (hall.take(key).json() for key in "121")
+    assert (first, second["number"]) == (again, "A002")
+    assert hall.take("1", "B").is_client_error
+    assert "A002 1 ahead of you, about 15 min" in words(hall.browser.get(f"/tickets/{second['id']}"))
+    assert hall.browser.get("/tickets/A002").status_code == 404
+    assert hall.machine.get(f"{HALL}/lines")["items"][0]["waiting"] == 2
+    assert hall.report("waiting", 1).status_code == 409
+
+
+def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
+    usual = lines.require_hall
+    monkeypatch.setattr(lines, "require_hall", lambda *args: replace(usual(*args), machine_calls=True))
+    assert hall.take("1").status_code == 409
+    assert hall.report("called", 2).status_code == 422
+    for report in (("called", 2, 3), ("waiting", 1), ("called", 2, 3)):
+        assert hall.report(*report).json()["state"] == "called"
+    assert hall.machine.get(f"{HALL}/board")["calls"] == [{"number": "A017", "counter": 3, "calls": 1}]
+    assert "A017 Counter 3" in words(hall.browser.get(f"{HALL}/board"))
+
+    hall.add(state="booked", starts_at=TUESDAY, code="1234567890", account="alice", item="elderly-card")
+    assert [each["count"] for each in hall.machine.get(f"{HALL}/bookings?day=2026-11-03")["items"]] == [1]
+    booking = hall.machine.post(f"{HALL}/arrivals", code="1234567890")["id"]
+    assert hall.report("called", 1, 4, key=booking).json()["id"] == booking
+
+
+@pytest.mark.parametrize("claims", [{"hall": "other"}, {"scope": "cases"}, {"sub": "alice"}])
+def test_only_the_halls_own_machine_is_let_in(hall: Hall, claims: dict[str, str]) -> None:
+    other = hall.machine = hall.caller(**claims)
+    responses = [hall.take("1"), hall.report("waiting", 1), other.send("GET", f"{HALL}/bookings?day=2026-11-03")]
+    responses.append(other.send("POST", f"{HALL}/arrivals", json={"code": "1"}))
+    assert {each.status_code for each in responses} == {403}
+
+
+def test_long_waits_reach_the_halls_staff_its_page_and_the_department(hall: Hall) -> None:
+    times = {"arrived_at": TUESDAY, "called_at": TUESDAY + 40 * MINUTE, "ended_at": TUESDAY + 47 * MINUTE}
+    for number in range(10):
+        hall.add(line="C", state="served", number=f"C00{number}", **times)
+    hall.add(line="C", state="lapsed", starts_at=TUESDAY)
+    hall.now += timedelta(days=1)
+    figures = words(hall.staff("hall", roles=["clerk"], hall=CODE).get("/hall/figures?days=7"))
+    assert "C Businesses 10 10 0 1 40 7" in figures
+    assert "10:00 10 10 0 1 40 7" in figures
+    for outsider in ({"roles": []}, {"roles": ["clerk"], "hall": "other"}):
+        assert hall.staff("web", **outsider).get(f"{HALL}/figures").status_code == 403
+    assert "Hour Tu 10:00 40" in words(hall.browser.get(HALL))
+    for department, is_concerned in (("market-regulation", True), ("civil-affairs", False)):
+        head = hall.staff("web", roles=["officer", "supervisor"], department=department)
+        assert ("Shorten the wait for “Businesses”" in words(head.get("/work/mend?month=2026-11"))) is is_concerned
