@@ -21,7 +21,7 @@ import base64
 import hashlib
 import json
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from cryptography.exceptions import InvalidTag
@@ -59,6 +59,9 @@ now."""
 ACTING = "onehall_acting"
 """The cookie with the id of the mandate by which the visitor acts for somebody. The id is no secret, since nobody else
 can use it."""
+APP_ACTING = "onehall_app_acting"
+ACTING_COOKIES = {"web": ACTING, "app": APP_ACTING}
+"""By channel. The app has a cookie of its own, because people act only for companies there."""
 WORK_COUNTS = "onehall_work"
 UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
@@ -66,7 +69,20 @@ UNREAD = "onehall_unread"
 UPSTREAM_SESSION = "onehall_upstream"
 TICKET = "onehall_ticket"
 """The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""
-SESSION_COOKIES = (SESSION, TICKET, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, WORK_COUNTS, NEW_TEXT_SIZE)
+SESSION_COOKIES = (
+    SESSION,
+    TICKET,
+    WEB,
+    APP,
+    CLERK,
+    VISIT,
+    MESSENGER,
+    ACTING,
+    APP_ACTING,
+    UNREAD,
+    WORK_COUNTS,
+    NEW_TEXT_SIZE,
+)
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
 KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)
@@ -175,6 +191,12 @@ class Visitor:
     known: tuple[dict[str, Any], ...] = ()
     """The people with whom the visitor has mandates or requests for one. `identity.mandate_requests` describes the
     members."""
+    companies: tuple[dict[str, Any], ...] = ()
+    """The first 20 of the visitor's companies, beginning with those that have invited them."""
+
+    @property
+    def memberships(self) -> list[dict[str, Any]]:
+        return [each for each in self.companies if not each["is_invitation"]]
 
     @property
     def family(self) -> list[dict[str, Any]]:
@@ -205,6 +227,8 @@ class ActiveMandate:
     item: str | None
     number: str | None
     item_name: dict[str, str] | None = None
+    colleagues: dict[str, str] = field(default_factory=dict)
+    """The names of a company's present and former members, by their subjects."""
 
 
 class WebSessions:
@@ -248,7 +272,9 @@ class WebSessions:
         about = (session["name"], actor, session["locale"], session["language_chosen"])
         # during an upgrade, an older identity does not send these
         more = (session.get("unreachable"), session.get("age"), session.get("large_text"), session.get("username"))
-        return Visitor(secret, *about, *more, known=tuple(session.get("family", ())))
+        return Visitor(
+            secret, *about, *more, known=tuple(session.get("family", ())), companies=tuple(session.get("companies", ()))
+        )
 
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:
         """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise
@@ -262,7 +288,9 @@ class WebSessions:
         except TokenRefused:
             self._acting.forget(key)
             raise NotFound("mandate") from None
-        return ActiveMandate(mandate, found["name"], actor, found["item"], found["number"])
+        return ActiveMandate(
+            mandate, found["name"], actor, found["item"], found["number"], colleagues=found.get("helpers", {})
+        )
 
     async def begin(self, client: str, tokens: dict[str, Any], previous: str | None) -> str:
         """Begin a session for a person who has just signed in, and return its secret. If the browser had a session
@@ -306,7 +334,14 @@ class Visits:
         except (SessionEnded, TokenRefused):
             self._visits.forget(secret)
             return None
-        return Visitor(secret, visit["name"], actor, None, known=tuple(visit.get("family", ())))
+        return Visitor(
+            secret,
+            visit["name"],
+            actor,
+            None,
+            known=tuple(visit.get("family", ())),
+            companies=tuple(visit.get("companies", ())),
+        )
 
     def forget(self, secret: str) -> None:
         self._visits.forget(secret)

@@ -54,6 +54,7 @@ from gateway.pages.casework import (
     undo_entry,
 )
 from gateway.pages.city.routes import ROUTERS as CITY
+from gateway.pages.companies import members, memberships
 from gateway.pages.counter import (
     account_recovery,
     application_form,
@@ -65,6 +66,7 @@ from gateway.pages.counter import (
     visit,
     written_authority,
 )
+from gateway.pages.counter import companies as counter_companies
 from gateway.pages.counter import message_to_department as counter_message_form
 from gateway.pages.department import (
     case_systems,
@@ -213,6 +215,10 @@ for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
 _add(booked_day.router)
 for prefix in ("", APP_CHANNEL.base):
     _add(preview.router, prefix)
+    _add(memberships.router, prefix)
+    _add(members.router, prefix)
+    _add(postal_address.router, prefix + members.router.prefix)
+_add(counter_companies.router, VISIT_CHANNEL.base)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):
     _add(halls.router, prefix)
 for prefix in ("", HALL_CHANNEL.base):

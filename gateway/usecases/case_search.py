@@ -39,5 +39,11 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
     return found
 
 
+async def find_of_company(rpc: Rpc, actor: Actor, text: str) -> CasesOfPerson:
+    """Find the cases of the companies with this credit code, or with this text in their name."""
+    companies = await rpc.by(actor).call(identity.find_companies, text)
+    return await rpc.by(actor).call(cases.list_cases_of, companies or _nobody())
+
+
 def _nobody() -> list[str]:
     return [str(uuid.uuid4())]

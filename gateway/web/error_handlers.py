@@ -26,7 +26,7 @@ from contracts.errors import (
 )
 from gateway import problems
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
-from gateway.auth.sessions import ACTING
+from gateway.auth.sessions import ACTING_COOKIES
 from gateway.files.multipart import EmptyForm
 from gateway.input_limits import MAX_DEPTH
 from gateway.problems import (
@@ -123,22 +123,30 @@ def _switch_account_url(page: Page | None) -> str:
 
 
 async def _principals(page: Page | None) -> list[dict[str, str]]:
-    """Return the people for whom the visitor could open this page of a case: each one's `name`, and the URL that begins
+    """Return the people and companies for whom the visitor could open this: each one's `name`, and the URL that begins
     to act for them. A guardian gets the mails about a child's case, but sees it only while acting for the child.
 
     The list does not depend on whether the case exists.
     """
-    if page is None or page.visitor is None or page.channel is not WEB_CHANNEL or page.request.method != "GET":
+    if page is None or page.visitor is None or not page.channel.is_own_device or page.request.method != "GET":
         return []
     path = page.request.url.path
-    if not path.startswith("/cases/"):
+    base = page.channel.base
+    if not path.removeprefix(base).startswith(("/cases/", "/drafts/", "/certificates/", "/messages/")):
         return []
+    in_use, back = page.cookies.read(page.request, ACTING_COOKIES[page.channel.name]), quote(path, safe="")
+    companies = [
+        {"name": each["name"], "address": f"{base}/account/companies/{each['id']}/act?next={back}"}
+        for each in page.visitor.memberships
+        if each["id"] != in_use
+    ]
+    if not path.startswith("/cases/"):
+        return companies
     try:
         received = (await page.call_as_oneself(identity.list_mandates))["received"]
     except (ServiceError, InternalError):
-        return []
-    in_use, back = page.cookies.read(page.request, ACTING), quote(path, safe="")
-    return [
+        return companies
+    return companies + [
         {"name": each["name"], "address": f"/account/mandates/{each['id']}/act?next={back}"}
         for each in received
         if each["status"] == "live" and each["id"] != in_use and each["number"] in (None, path.split("/")[2])
@@ -359,11 +367,11 @@ async def on_mandate_changed(request: Request, error: Exception) -> Response:
     """Redirect a visitor who no longer acts for the same person to the page of their mandates, which shows for whom
     they act now. If the mandate has ended, delete its cookie."""
     channel = channel_for_path(request.url.path)
-    if channel is not WEB_CHANNEL:
-        # only on the web can people begin to act for somebody
+    if channel.name not in ACTING_COOKIES:
         return RedirectResponse(f"{channel.base}/", 303)
     recovery_id = await form_recovery.store(request, page_of(request))
-    response = RedirectResponse(url_with_recovery(f"/account/mandates?told={error.args[0]}", recovery_id), 303)
+    path = "/account/mandates" if channel is WEB_CHANNEL else f"{channel.base}/account/companies"
+    response = RedirectResponse(url_with_recovery(f"{path}?told={error.args[0]}", recovery_id), 303)
     if error.args[0] == "over":
-        request.app.state.cookies.delete(response, ACTING)
+        request.app.state.cookies.delete(response, ACTING_COOKIES[channel.name])
     return response

@@ -23,7 +23,7 @@ class ItemChoices:
 
 async def item_choices(page: Page, search: ItemSearch, chosen: str) -> ItemChoices:
     """Return the items that match `search` and the page's parameter `find`, and always the `chosen` one."""
-    q, pick = page.request.query_params.get("find", "").strip()[:_MAX_QUERY_LENGTH], page.translate.pick
+    q, pick = page.request.query_params.get("find", search.q or "").strip()[:_MAX_QUERY_LENGTH], page.translate.pick
     found = await page.items.search(replace(search, q=q or None, limit=MAX_OPTIONS))
     labels = {item["code"]: pick(item["name"]) for item in found["items"]}
     counts = Counter(labels.values())

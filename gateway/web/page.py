@@ -20,7 +20,7 @@ from contracts.actors import Actor
 from contracts.errors import NotFound, SessionEnded
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import (
-    ACTING,
+    ACTING_COOKIES,
     CHOSEN,
     CHOSEN_SECONDS,
     CHOSEN_TEXT_SIZE,
@@ -173,6 +173,17 @@ class Page:
     async def call_as_oneself(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
         return await self.rpc.by(self.signed_in.actor).call(method, *args, **kwargs)
 
+    @property
+    def acts_for_person(self) -> bool:
+        """Whether the visitor is another person's agent. Unlike a company's member, they do not speak for them."""
+        return self.acting is not None and not self.acting.actor.is_company
+
+    @property
+    def holder(self) -> Actor:
+        """Whose certificates are shown: the company's while the visitor acts for one, otherwise their own."""
+        oneself = self.signed_in.actor
+        return oneself if self.acts_for_person else self.actor
+
     async def count_unread(self) -> None:
         await unread_badge.count(self)
 
@@ -238,6 +249,7 @@ class Page:
             unread=unread_badge.known(self),
             acting=self.acting,
             called_ticket=self.cookies.read(self.request, TICKET),
+            acts_for_person=self.acts_for_person,
             sidebar=self._sidebar(work, template),
             workplace=work[0].path if work else "",
             district=self.district,
@@ -429,7 +441,9 @@ async def _get_page(request: Request, *, is_idle: bool = False) -> Page:
     if visitor and not is_idle:
         await save_chosen_language(request, channel, visitor)
         await save_text_size(request, channel, visitor)
-    mandate = state.cookies.read(request, ACTING) if channel is WEB_CHANNEL else None
+    # the app stores its offline pages on the phone, where a company's data would outlive the membership
+    cookie = None if request.url.path.startswith("/app/offline") else ACTING_COOKIES.get(channel.name)
+    mandate = state.cookies.read(request, cookie) if cookie else None
     acting = await _acting(request, sessions, visitor, mandate) if visitor and mandate else None
     return Page(request, visitor, acting)
 

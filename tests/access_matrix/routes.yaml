@@ -320,6 +320,19 @@ routes:
   GET /account/security/not-me/{notice}: {names: notice}
   POST /account/security/not-me/{notice}: {names: notice, spared: It signs the citizen out everywhere.}
   POST /account/sessions/end: {names: session, sends: {what: session, id: "{session}"}}
+  GET /account/companies/{membership}: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}/accept: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}/act: {names: membership, may: stranger agent}
+  GET /account/companies/{membership}/invite: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}/invite: {names: membership, may: stranger agent}
+  GET /account/companies/{membership}/access-log: {names: membership, may: stranger agent}
+  GET /account/companies/{membership}/postal-address: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}/postal-address: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}/postal-address/remove: {names: membership, may: stranger agent}
+  POST /account/companies/{membership}: {names: membership, may: stranger agent, sends: {review: remove}}
+  GET /account/companies/{membership}/postal-address/remove: {names: membership}
+  POST /hall/visit/companies/{membership}/serve: {names: membership, may: ""}
+
   POST /account/mandates/{mandate}/accept: {names: mandate, may: stranger agent}
   POST /account/mandates/{mandate}/act: {names: mandate, may: stranger agent}
   GET /account/mandates/{mandate}/end: {names: mandate}

@@ -19,6 +19,7 @@ GROUPS: Final = {
     "account.people": (
         ("/account/assurance", "assurance-page.title", "assurance-page.account", "user-check"),
         ("/account/mandates", "mandates.title", "account.mandates", "users"),
+        ("/account/companies", "companies.title", "companies.about", "certificate"),
     ),
     "account.sign-in": (
         ("/account/security", "security.title", "account.security", "lock"),

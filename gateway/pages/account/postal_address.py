@@ -1,4 +1,4 @@
-"""The postal address of an account. Its owner enters it, or a clerk does for the citizen at the counter."""
+"""The postal address of an account. Its owner, a clerk at the counter or a company's manager enters it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from starlette.responses import RedirectResponse, Response
 from contracts.countries import MAINLAND, PLACES
 from contracts.doubts.words import is_address
 from contracts.errors import InvalidInput
-from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, checksum_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
@@ -27,7 +26,10 @@ MAX_LENGTHS = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}
 
 @router.get("")
 async def show_address(page: ThisPage) -> Response:
-    address = await page.call(identity.get_postal_address)
+    if membership := _membership(page):
+        address = await page.call(identity.get_company_postal_address, membership)
+    else:
+        address = await page.call(identity.get_postal_address)
     return _page(page, address or {}, is_known=address is not None)
 
 
@@ -44,7 +46,10 @@ async def set_address(page: ThisPage) -> Response:
             warnings=warnings,
         )
     try:
-        await page.call(identity.set_postal_address, entered)
+        if membership := _membership(page):
+            await page.call(identity.set_company_postal_address, membership, entered)
+        else:
+            await page.call(identity.set_postal_address, entered)
     except InvalidInput as invalid:
         errors: dict[str, str] = {}
         for field_error in invalid.faults:
@@ -55,7 +60,10 @@ async def set_address(page: ThisPage) -> Response:
 
 @router.post("/remove")
 async def remove_address(page: ThisPage) -> Response:
-    await page.call(identity.remove_postal_address)
+    if membership := _membership(page):
+        await page.call(identity.set_company_postal_address, membership, None)
+    else:
+        await page.call(identity.remove_postal_address)
     return RedirectResponse(f"{_here(page)}?done=removed", 303)
 
 
@@ -67,7 +75,11 @@ async def return_to_address(page: ThisPage) -> Response:
 
 
 def _here(page: Page) -> str:
-    return f"{VISIT_CHANNEL.base if page.channel is VISIT_CHANNEL else '/account'}/postal-address"
+    return page.request.url.path.removesuffix("/remove")
+
+
+def _membership(page: Page) -> str | None:
+    return page.request.path_params.get("membership")
 
 
 def _warnings(page: Page, entered: dict[str, str]) -> dict[str, tuple[str, str]]:
@@ -94,6 +106,7 @@ def _page(
         "account/postal_address.html",
         422 if errors else 200,
         headers={"Cache-Control": "no-store"},
+        is_company=bool(_membership(page)),
         here=_here(page),
         address=dict.fromkeys(PARTS, "") | {"country": MAINLAND} | address,
         countries=page.translate.countries(PLACES, first=MAINLAND),

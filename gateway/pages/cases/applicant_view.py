@@ -62,7 +62,7 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
 def _can_rate(page: Page, file: CaseFile, common: dict[str, Any]) -> bool:
     """Return whether the visitor can rate the case. Nobody can rate for somebody else, neither a clerk nor an agent."""
     is_closed = file["case"]["status"] == "closed"
-    return is_closed and not common["is_rated"] and page.channel.name != "visit" and page.acting is None
+    return is_closed and not common["is_rated"] and page.channel.name != "visit" and not page.acts_for_person
 
 
 def partner_of(page: Page, file: CaseFile) -> str:
@@ -91,7 +91,7 @@ def _who(page: Page, entry: HistoryEntry, file: CaseFile) -> dict[str, str]:
     if agent is None:
         return {"happened": page.translate(f"acted.{event}", name=acting.name), "for_whom": ""}
     is_reader = agent == page.signed_in.actor.subject
-    name = page.translate("one-case.helper-of", name=acting.name)
+    name = acting.colleagues.get(agent) or page.translate("one-case.helper-of", name=acting.name)
     text = happened if is_reader else page.translate(f"acted.{event}", name=name)
     return {"happened": text, "for_whom": page.translate("one-case.for", name=acting.name)}
 

@@ -37,6 +37,8 @@ async def show_search(page: ThisPage) -> Response:
 async def search(page: ThisPage) -> Response:
     _require_staff(page)
     posted = await page.form()
+    if "company" in posted:
+        return await _find_company(page, text_in(posted, "company"))
     # the box in the staff's frame has a name of its own, because other forms of a page ask for an `id_number`, too
     return await find(page, text_in(posted, "case_search") or text_in(posted, "id_number"))
 
@@ -60,6 +62,16 @@ async def find(page: Page, text: str, otherwise: str | None = None) -> Response:
     if len(found["items"]) == 1:
         return _redirect_to_case(found["items"][0]["number"])
     return _page(page, found=found)
+
+
+async def _find_company(page: Page, text: str) -> Response:
+    try:
+        return _page(page, found=await case_search.find_of_company(page.rpc, page.signed_in.actor, text))
+    except InvalidInput:
+        faults = {"company": page.translate("companies.search-wrong")}
+        return page.render("cases/search.html", 422, fault="", found=None, company=text, company_faults=faults)
+    except TooManyAttempts:
+        return _page(page, 429, error="limited")
 
 
 def case_in(text: str) -> str | None:

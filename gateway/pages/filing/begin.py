@@ -16,6 +16,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound, StepUpRequired, TooManyDrafts
 from gateway.auth.channels import VISIT_CHANNEL
+from gateway.pages.companies.for_whom import ask_for_whom
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing import quick_filing
@@ -37,6 +38,8 @@ START_NEW: Final = "anew"
 
 @router.get("/{code:code}/apply")
 async def show_start(page: ThisPage, code: str) -> Response:
+    if question := await ask_for_whom(page, code):
+        return question
     start = await _start(page, code)
     if not start.drafts and not page.district.is_settled(start.item):
         return RedirectResponse(f"{page.channel.base}/items/{code}", 303)

@@ -46,7 +46,7 @@ async def _show(
         headers={"Cache-Control": "no-store"},
         result=result,
         granted_fields=granted_in_words(result, page.translate),
-        is_card=can_be_shown and page.channel.is_own_device and not page.actor.roles and not page.acting,
+        is_card=can_be_shown and page.channel.is_own_device and not page.actor.roles and not page.acts_for_person,
         stated=stated_in_words(result, page.translate),
         now=clock.now().isoformat(),
         case=number,

@@ -29,9 +29,8 @@ _NO_STORE = {"Cache-Control": "no-store"}
 
 @router.get("")
 async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
-    """Show the visitor's own certificates, even while they act for somebody. The certificates of the other person are
-    on the pages of their cases."""
-    found = await page.call_as_oneself(cases.list_certificates, cursor, PAGE_SIZE)
+    """Show the certificates of `Page.holder`. An agent finds another person's on the pages of their cases."""
+    found = await page.rpc.by(page.holder).call(cases.list_certificates, cursor, PAGE_SIZE)
     describe_granted = partial(granted_in_words, translate=page.translate)
     return page.render(
         "results/certificates.html",
@@ -55,7 +54,7 @@ async def show_certificate(page: ThisPage, number: str) -> Response:
 
 
 async def _show(page: Page, number: str, status: int = 200, error: str = "") -> Response:
-    found = await page.call_as_oneself(cases.get_certificate, number)
+    found = await page.rpc.by(page.holder).call(cases.get_certificate, number)
     verify_url = f"{page.request.app.state.settings.base_url}/verify/{found['code']}"
     is_shown = found["code"] and found["status"] in ("valid", "expired")
     qr = inline_svg(verify_url) if is_shown else ""
@@ -77,7 +76,7 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
 @router.get("/{number:code}/changed")
 async def show_amendments(page: ThisPage, number: str) -> Response:
     """Show the services that change what a certificate states. Without any, begin a message to its issuer."""
-    found = await page.call_as_oneself(cases.get_certificate, number)
+    found = await page.rpc.by(page.holder).call(cases.get_certificate, number)
     text = page.translate("certificates.changed-begins")
     message_url = f"/messages/new?{urlencode({'case': found['case'], 'text': text})}"
     # during an upgrade, an older `cases` may respond
@@ -91,9 +90,9 @@ async def renew(page: ThisPage, number: str) -> Response:
     """Begin a renewal, and redirect to the last page of its form, which is already filled in. Pressing the button twice
     leads to the same draft."""
     await page.form()
-    account = await page.call_as_oneself(identity.get_known_facts)
+    account = await page.rpc.by(page.holder).call(identity.get_known_facts)
     try:
-        begun = await page.call_as_oneself(cases.renew_certificate, number, account)
+        begun = await page.rpc.by(page.holder).call(cases.renew_certificate, number, account)
     except ActionNotAllowed:
         return await _show(page, number, 409, page.translate("certificates.not-now"))
     except ItemNotOnline:
@@ -103,7 +102,7 @@ async def renew(page: ThisPage, number: str) -> Response:
     for file in begun["files"]:
         # if a file cannot be copied, the last page asks for it
         with suppress(ServiceError):
-            await page.request.app.state.files.hand_in_again(file, {"draft": begun["draft"]}, page.signed_in.actor)
+            await page.request.app.state.files.hand_in_again(file, {"draft": begun["draft"]}, page.holder)
     leads_to = f"cases/{begun['case']}" if begun["case"] else f"drafts/{begun['draft']}/check?{RENEWAL}=1"
     return RedirectResponse(f"{page.channel.base}/{leads_to}", 303)
 

@@ -1,0 +1,1 @@
+"""Companies: joining one, acting for it, and managing its members."""

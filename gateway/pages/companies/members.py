@@ -1,0 +1,128 @@
+"""A company's page, with its members and its access log. `membership` is always the visitor's own."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+from starlette.responses import Response
+
+from contracts.companies import HANDLER, MAX_ITEMS
+from contracts.errors import InvalidInput, NotFound, NotPermitted
+from gateway.auth.sessions import ACTING_COOKIES
+from gateway.catalogue_cache import ItemSearch
+from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries
+from gateway.pages.companies.memberships import PATH, after_change, errors_of
+from gateway.rpc_methods import identity
+from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
+from gateway.web.item_choices import item_choices
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix=PATH + "/{membership:code}")
+
+
+@router.get("")
+async def show_company(page: ThisPage, membership: str) -> Response:
+    company = await page.call(identity.get_company, membership)
+    codes = sorted({code for each in company["members"] for code in each["items"]})
+    return page.render(
+        "companies/company.html",
+        company=company,
+        names=await page.items.names(codes) if codes else {},
+        is_invited="invited" in page.request.query_params,
+    )
+
+
+@router.post("")
+async def change_members(page: ThisPage, membership: str) -> Response:
+    """Remove the member `remove`, or save whether a new representative keeps the members. Ask before any removal."""
+    posted, t = await page.form(), page.translate
+    member, review = text_in(posted, "remove"), text_in(posted, "review")
+    is_own = member == membership
+    if review == "keep" or (review and is_confirmed(posted)):
+        await page.call(identity.review_members, membership, review == "keep")
+        return after_change(page, f"/{membership}")
+    if is_confirmed(posted):
+        await page.call(identity.end_membership, member)
+        response = after_change(page, "" if is_own else f"/{membership}")
+        if page.acting and page.acting.mandate == member:
+            page.cookies.delete(response, ACTING_COOKIES[page.channel.name])
+        return response
+    company = await page.call(identity.get_company, membership)
+    names = {each["id"]: each["name"] for each in company["members"]}
+    if not review and member not in names:
+        raise NotFound("company")
+    action = t("companies.remove-all" if review else "companies.leave" if is_own else "companies.remove")
+    here = page.request.url.path
+    question = Confirmation(
+        title=action if review or is_own else t("companies.remove-title", name=names[member]),
+        about=company["name"],
+        ends=[t("companies.remove-ends"), t("companies.remove-stays")],
+        button=action,
+        keep=t("sure.go-back"),
+        page=here,
+        action_url=here,
+        fields=fields_of(posted),
+    )
+    return render_confirmation(page, question)
+
+
+@router.get("/invite")
+async def show_invitation(page: ThisPage, membership: str) -> Response:
+    return await _form(page, membership, {"person": "", "role": HANDLER, "find": ""}, (), {})
+
+
+@router.post("/invite")
+async def invite(page: ThisPage, membership: str) -> Response:
+    posted = await page.form()
+    filled = {name: text_in(posted, name) for name in ("person", "role", "find")}
+    items = [str(code) for code in posted.getlist("items")]
+    errors = {}
+    if filled["role"] == "restricted" and not 0 < len(items) <= MAX_ITEMS:
+        # without items, the handler would get all of them
+        errors = {"items": page.translate("companies.choose-items", most=MAX_ITEMS)}
+    elif filled["role"] != "restricted" and items:
+        errors = {"items": page.translate("companies.items-need-role")}
+    if errors or "search" in posted:
+        return await _form(page, membership, filled, items, {} if "search" in posted else errors)
+    try:
+        await page.call(
+            identity.invite_member, membership, filled["person"], HANDLER if items else filled["role"], items
+        )
+    except InvalidInput as invalid:
+        return await _form(page, membership, filled, items, errors_of(page, invalid))
+    return after_change(page, f"/{membership}?invited=1")
+
+
+async def _form(
+    page: Page, membership: str, filled: dict[str, str], items: Sequence[str], errors: dict[str, str]
+) -> Response:
+    company = await page.call(identity.get_company, membership)
+    if not company["can_invite"]:
+        raise NotPermitted("invite_member")
+    choices = await item_choices(page, ItemSearch(q=filled["find"], online=True, audience="organisation"), "")
+    # ticks from an earlier search stay
+    others = [code for code in items if code not in choices.labels]
+    names = await page.items.names(others) if others else {}
+    return page.render(
+        "companies/invite.html",
+        422 if errors else 200,
+        company=company,
+        filled=filled,
+        chosen=items,
+        labels={code: page.translate.pick(name) for code, name in names.items()} | choices.labels,
+        has_search=choices.has_more or bool(choices.q),
+        faults=errors,
+    )
+
+
+@router.get("/access-log")
+async def show_company_access_log(
+    page: ThisPage, membership: str, cursor: Annotated[str | None, Query(max_length=200)] = None
+) -> Response:
+    found = await page.call(identity.list_company_access_log, membership, cursor, PAGE_SIZE)
+    entries = merge_entries(found["items"])
+    for entry in entries:
+        entry["client"] = client_name(page.translate, entry["client_id"], entry["client"])
+    return page.render("companies/access_log.html", entries=entries, cursor=found["next"])

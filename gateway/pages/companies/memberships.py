@@ -1,0 +1,98 @@
+"""The visitor's companies: the list, adding one by the company register, and beginning to act for one."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, NotFound, StepUpRequired
+from gateway.auth.sessions import ACTING_COOKIES
+from gateway.problems import describe_error
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.redirects import local_path
+
+PATH: Final = "/account/companies"
+router = APIRouter(prefix=PATH)
+
+
+def errors_of(page: Page, invalid: InvalidInput) -> dict[str, str]:
+    """Return the message for each field that `identity` has refused."""
+    errors = {}
+    for fault in invalid.faults:
+        field = fault["pointer"].strip("/")
+        key = f"company-fault.{field}-{fault['rule']}"
+        errors[field] = page.translate(key) if key in page.translate else describe_error(fault, page.translate)
+    return errors
+
+
+def after_change(page: Page, path: str = "") -> Response:
+    """Redirect to a page below `PATH`. The cached session lists the visitor's companies, so it is dropped."""
+    page.request.app.state.web_sessions.forget(page.signed_in.secret)
+    return RedirectResponse(f"{page.channel.base}{PATH}{path}", 303)
+
+
+@router.get("")
+async def show_companies(page: ThisPage) -> Response:
+    return await _show(page)
+
+
+async def _show(page: Page, errors: dict[str, str] | None = None, code: str = "") -> Response:
+    found = await page.call(identity.list_companies)
+    params = page.request.query_params
+    q = params.get("q", "").strip()
+    return page.render(
+        "companies/list.html",
+        422 if errors else 200,
+        found=found,
+        shown=[each for each in found["memberships"] if q.upper() in f"{each['name']} {each['credit_code']}".upper()],
+        q=q,
+        target=local_path(params["next"]) if params.get("next") else "",
+        told=params["told"] if params.get("told") in ("over", "changed") else "",
+        faults=errors or {},
+        code=code,
+    )
+
+
+@router.post("")
+async def claim_company(page: ThisPage) -> Response:
+    code = text_in(await page.form(), "credit_code")
+    try:
+        claimed = await page.request.app.state.upstreams.with_register(
+            lambda round_trip: page.call(identity.claim_company, code, round_trip)
+        )
+    except InvalidInput as invalid:
+        return await _show(page, errors_of(page, invalid), code)
+    except StepUpRequired:
+        return await _show(page, {"credit_code": page.translate("companies.level")}, code)
+    return after_change(page, f"/{claimed['membership']}")
+
+
+@router.post("/stop")
+async def stop_acting_for_company(page: ThisPage) -> Response:
+    response = RedirectResponse(f"{page.channel.base}/", 303)
+    page.cookies.delete(response, ACTING_COOKIES[page.channel.name])
+    return response
+
+
+@router.post("/{membership:code}/accept")
+async def accept_invitation(page: ThisPage, membership: str) -> Response:
+    await page.call(identity.accept_membership, membership)
+    return after_change(page)
+
+
+@router.post("/{membership:code}/act")
+async def act_for_company(page: ThisPage, membership: str) -> Response:
+    """Begin to act for a company, and go to the page `next`, or else to the home page with what waits for it."""
+    visitor, base = page.signed_in, page.channel.base
+    if (await page.call(identity.get_company, membership))["own"]["needs_review"]:
+        return RedirectResponse(f"{base}{PATH}/{membership}", 303)
+    try:
+        await page.request.app.state.web_sessions.acting(visitor.secret, membership)
+    except NotFound:
+        return after_change(page, "?told=over")
+    response = RedirectResponse(local_path(page.request.query_params.get("next") or f"{base}/"), 303)
+    page.cookies.set(response, ACTING_COOKIES[page.channel.name], membership)
+    return response

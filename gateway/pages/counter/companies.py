@@ -1,0 +1,65 @@
+"""Companies at the counter: the clerk confirms a representative, or serves a member's company."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, NotPermitted
+from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.pages.companies.memberships import errors_of
+from gateway.pages.counter.act_as_clerk import clerk_of
+from gateway.pages.counter.visit import START
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/companies")
+
+_FIELDS: Final = ("credit_code", "name", "address")
+
+
+@router.get("")
+async def show_companies(page: ThisPage) -> Response:
+    return await _show(page, dict.fromkeys(_FIELDS, ""), {})
+
+
+@router.post("")
+async def confirm_company(page: ThisPage) -> Response:
+    posted = await page.form()
+    filled = {name: text_in(posted, name) for name in _FIELDS}
+    if text_in(posted, "seen") != "1":
+        return await _show(page, filled, {"seen": page.translate("companies.not-seen")})
+    try:
+        confirmed = await page.call(identity.confirm_company, filled["credit_code"], filled["name"], filled["address"])
+    except InvalidInput as invalid:
+        return await _show(page, filled, errors_of(page, invalid))
+    except NotPermitted:
+        return await _show(page, filled, {"seen": page.translate("companies.not-this-clerk")})
+    page.request.app.state.visits.forget(page.signed_in.secret)
+    return RedirectResponse(f"{START}companies?done={'confirmed' if confirmed['membership'] else 'second-clerk'}", 303)
+
+
+@router.post("/{membership:code}/serve")
+async def serve_company(page: ThisPage, membership: str) -> Response:
+    await page.form()
+    own_visit, clerk = page.signed_in.secret, await clerk_of(page)
+    secret = await page.rpc.by(clerk.actor).call(identity.open_company_visit, own_visit, membership)
+    response = RedirectResponse(START, 303)
+    page.cookies.set(response, VISIT, secret)
+    # so that both visits end together
+    page.cookies.set(response, MESSENGER, own_visit)
+    return response
+
+
+async def _show(page: Page, filled: dict[str, str], errors: dict[str, str]) -> Response:
+    done = page.request.query_params.get("done")
+    return page.render(
+        "counter/companies.html",
+        422 if errors else 200,
+        found=await page.call(identity.list_companies),
+        filled=filled,
+        faults=errors,
+        done=done if done in ("confirmed", "second-clerk") else "",
+    )
