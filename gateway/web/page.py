@@ -175,12 +175,12 @@ class Page:
 
     @property
     def acts_for_person(self) -> bool:
-        """Whether the visitor is another person's agent. Unlike a company's member, they do not speak for them."""
+        """Whether the visitor is another person's agent, and so cannot rate or write in their name."""
         return self.acting is not None and not self.acting.actor.is_company
 
     @property
     def holder(self) -> Actor:
-        """Whose certificates are shown: the company's while the visitor acts for one, otherwise their own."""
+        """Whose certificates are shown: the company's while the visitor acts for one, or else their own."""
         oneself = self.signed_in.actor
         return oneself if self.acts_for_person else self.actor
 

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Final
 
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotFound, StepUpRequired
+from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, StepUpRequired
 from gateway.auth.sessions import ACTING_COOKIES
 from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc_methods import identity, notify
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 
@@ -41,14 +42,21 @@ async def show_companies(page: ThisPage) -> Response:
 
 async def _show(page: Page, errors: dict[str, str] | None = None, code: str = "") -> Response:
     found = await page.call(identity.list_companies)
+    waiting: dict[str, int] = {}
+    if found["memberships"] and not errors:
+        # the list is of use without the counts
+        with suppress(ServiceUnavailable):
+            waiting = await page.call(notify.get_waiting_by_company)
+    ordered = sorted(found["memberships"], key=lambda each: (not each["is_invitation"], each["company"] not in waiting))
     params = page.request.query_params
     q = params.get("q", "").strip()
     return page.render(
         "companies/list.html",
         422 if errors else 200,
         found=found,
-        shown=[each for each in found["memberships"] if q.upper() in f"{each['name']} {each['credit_code']}".upper()],
+        shown=[each for each in ordered if q.upper() in f"{each['name']} {each['credit_code']}".upper()],
         q=q,
+        waiting=waiting,
         target=local_path(params["next"]) if params.get("next") else "",
         told=params["told"] if params.get("told") in ("over", "changed") else "",
         faults=errors or {},

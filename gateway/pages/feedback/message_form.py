@@ -38,7 +38,7 @@ async def show_form(
 ) -> Response:
     """Show the form. `text` is what somebody has searched for in vain: it is the beginning of their question."""
     _ = page.signed_in
-    if page.acts_for_person:
+    if page.acts_for_person or (page.actor.mandate and page.actor.mandate.all_items):
         # a message is the writer's own opinion or question, so nobody writes it for somebody else
         raise NotPermitted("write_message")
     # the form contains the message's idempotency key, so that sending the form twice writes one message

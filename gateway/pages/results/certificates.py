@@ -30,6 +30,9 @@ _NO_STORE = {"Cache-Control": "no-store"}
 @router.get("")
 async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
     """Show the certificates of `Page.holder`. An agent finds another person's on the pages of their cases."""
+    if page.holder.mandate and page.holder.mandate.all_items:
+        # a handler for some services has no list, and finds their certificates with the cases
+        return RedirectResponse(f"{page.channel.base}/cases", 303)
     found = await page.rpc.by(page.holder).call(cases.list_certificates, cursor, PAGE_SIZE)
     describe_granted = partial(granted_in_words, translate=page.translate)
     return page.render(

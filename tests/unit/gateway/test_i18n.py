@@ -74,6 +74,7 @@ KEY_PREFIXES = (
     "queue.do-",
     "queue.fault-",
     "lines.field-",
+    "company-role.", "company-rights.", "company-done.", "company-fault.", "company-stage.", "company-stage-query.",
     "counter-next.", "counter-button.", "counter-done.",
     "not-sent.", "stands.", "pause.", "happened.", "way.",
     "opinion-column.", "opening-",

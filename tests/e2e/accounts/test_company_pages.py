@@ -1,0 +1,65 @@
+"""A restaurant company gets its food licence through an employee, who then leaves."""
+
+import pytest
+from playwright.sync_api import expect
+
+from services.identity.demo import PARTICULARS
+from tests.support.checks.accessibility import PHONE
+from tests.support.e2e.counter import at_counter
+from tests.support.e2e.pages import answer, base, browser, follow, press, send, sign_in_unseen, visiting  # noqa: F401
+from tests.support.factories.companies import new_credit_code
+
+pytestmark = pytest.mark.slow
+
+NAME = "广安好味餐饮有限公司"
+FOR_COMPANY = f"为{NAME}办理"
+
+
+def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # noqa: F811
+    code = new_credit_code()
+    with at_counter(browser, base, "zh-Hans") as work:
+        work.read(str(PARTICULARS["citizen2"].id_number))
+        clerk = work.page
+        follow(clerk.get_by_role("link", name="企业业务"))
+        for field, text in {"credit_code": code, "name": NAME, "address": "广安区幸福路8号"}.items():
+            clerk.fill(f"#{field}", text)
+        clerk.check("#seen")
+        press(clerk, "companies.confirm")
+        follow(clerk.get_by_role("button", name=FOR_COMPANY))
+        expect(clerk.locator(".oh-on-behalf")).to_contain_text(NAME)
+
+    with visiting(browser, base, "zh-Hans") as owner, visiting(browser, base, "zh-Hans") as employee:
+        for page, username in ((owner, "citizen2"), (employee, "citizen")):
+            page.set_viewport_size(PHONE)
+            sign_in_unseen(page, username)
+        owner.goto("/account/companies")
+        follow(owner.get_by_role("link", name="企业成员"))
+        press(owner, "companies.invite")
+        owner.fill("#person", str(PARTICULARS["citizen"].phone))
+        press(owner, "companies.send")
+
+        employee.goto("/account/companies")
+        press(employee, "companies.accept")
+        employee.goto("/items/restaurant-licence/apply")
+        follow(employee.get_by_role("button", name=FOR_COMPANY))
+        expect(employee.locator(".oh-acting")).to_contain_text(NAME)
+        answer(employee, {"premises": "广安区幸福路8号"})
+        send(employee)
+        officer = people.sign_in("officer2")
+        number = employee.url.split("/cases/")[1].split("?")[0]
+        for action in ("accept", "approve"):
+            officer.post(f"/api/v1/cases/{number}/{action}", json={}).raise_for_status()
+        employee.goto("/certificates")
+        expect(employee.locator("main")).to_contain_text("食品经营许可证")
+        press(employee, "companies.stop")
+
+        owner.reload()
+        follow(owner.get_by_role("button", name="移除"))
+        press(owner, "companies.remove")
+        employee.goto("/account/companies")
+        expect(employee.locator("main")).not_to_contain_text(NAME)
+
+        # as from a link in a message
+        owner.goto(f"/cases/{number}")
+        follow(owner.get_by_role("button", name=NAME))
+        expect(owner.locator("main")).to_contain_text(number)

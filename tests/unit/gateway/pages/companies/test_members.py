@@ -1,0 +1,39 @@
+"""The pages on which a company's members are managed."""
+
+import pytest
+
+from tests.support.gateway.sessions import EMPTY, signed_in
+
+PAGE = "/account/companies/m-1"
+OWN = {"id": "m-1", "name": "好味餐饮", "role": "representative", "items": [], "needs_review": True}
+HANDLER = {"id": "m-2", "name": "李梅", "role": "handler", "items": [], "is_invitation": False, "can_remove": True}
+COMPANY = {
+    "name": "好味餐饮", "credit_code": "91511602MA0000001P", "address": "幸福路8号", "representative": "唐建华",
+    "is_deregistered": False, "own": OWN, "members": [HANDLER], "can_invite": ["handler"],
+}  # fmt: skip
+
+
+def test_a_new_representative_sees_the_members_before_acting() -> None:
+    _, client = signed_in({"identity.get_company": COMPANY})
+    page = client.post(f"{PAGE}/act", follow_redirects=True)
+    assert "李梅" in page.text
+    assert 'value="keep"' in page.text
+    assert "onehall_acting" not in client.cookies
+
+
+@pytest.mark.parametrize("pressed", [{"remove": "m-2"}, {"review": "remove"}])
+def test_removing_asks_first(pressed: dict[str, str]) -> None:
+    _, client = signed_in({"identity.get_company": COMPANY})
+    page = client.post(PAGE, data=pressed)
+    assert page.status_code == 200
+    assert 'name="sure"' in page.text
+
+
+@pytest.mark.parametrize("rights", [{"role": "restricted"}, {"role": "handler", "items": "food"}])
+def test_half_a_restriction_never_grants_all_services(rights: dict[str, str]) -> None:
+    items = EMPTY | {"items": [{"code": "food", "name": {"zh-Hans": "食品"}}]}
+    _, client = signed_in({"identity.get_company": COMPANY, "cases.list_items": items})
+    page = client.post(f"{PAGE}/invite", data={"person": "13800138000"} | rights)
+    assert page.status_code == 422
+    assert 'id="items-fault"' in page.text
+    assert "13800138000" in page.text
