@@ -329,7 +329,7 @@ routes:
   GET /account/companies/{membership}/postal-address: {names: membership, may: stranger agent}
   POST /account/companies/{membership}/postal-address: {names: membership, may: stranger agent}
   POST /account/companies/{membership}/postal-address/remove: {names: membership, may: stranger agent}
-  POST /account/companies/{membership}: {names: membership, may: stranger agent, sends: {review: remove}}
+  POST /account/companies/{membership}: {names: membership, may: stranger agent, sends: {_review: remove}}
   GET /account/companies/{membership}/postal-address/remove: {names: membership}
   POST /hall/visit/companies/{membership}/serve: {names: membership, may: ""}
 

@@ -38,7 +38,7 @@ async def show_company(page: ThisPage, membership: str) -> Response:
 async def change_members(page: ThisPage, membership: str) -> Response:
     """Remove the member `remove`, or save whether a new representative keeps the members. Ask before any removal."""
     posted, t = await page.form(), page.translate
-    member, review = text_in(posted, "remove"), text_in(posted, "review")
+    member, review = text_in(posted, "remove"), text_in(posted, "_review")
     is_own = member == membership
     if review == "keep" or (review and is_confirmed(posted)):
         await page.call(identity.review_members, membership, review == "keep")
@@ -84,8 +84,8 @@ async def invite(page: ThisPage, membership: str) -> Response:
         errors = {"items": page.translate("companies.choose-items", most=MAX_ITEMS)}
     elif filled["role"] != "restricted" and items:
         errors = {"items": page.translate("companies.items-need-role")}
-    if errors or "search" in posted:
-        return await _form(page, membership, filled, items, {} if "search" in posted else errors)
+    if errors or "_search" in posted:
+        return await _form(page, membership, filled, items, {} if "_search" in posted else errors)
     try:
         await page.call(
             identity.invite_member, membership, filled["person"], HANDLER if items else filled["role"], items

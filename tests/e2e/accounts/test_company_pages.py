@@ -33,7 +33,7 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
             page.set_viewport_size(PHONE)
             sign_in_unseen(page, username)
         owner.goto("/account/companies")
-        follow(owner.get_by_role("link", name="企业成员"))
+        follow(owner.get_by_role("link", name=NAME))
         press(owner, "companies.invite")
         owner.fill("#person", str(PARTICULARS["citizen"].phone))
         press(owner, "companies.send")
@@ -45,10 +45,9 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
         expect(employee.locator(".oh-acting")).to_contain_text(NAME)
         answer(employee, {"premises": "广安区幸福路8号"})
         send(employee)
-        officer = people.sign_in("officer2")
         number = employee.url.split("/cases/")[1].split("?")[0]
         for action in ("accept", "approve"):
-            officer.post(f"/api/v1/cases/{number}/{action}", json={}).raise_for_status()
+            people.act("officer2", number, action).raise_for_status()
         employee.goto("/certificates")
         expect(employee.locator("main")).to_contain_text("食品经营许可证")
         press(employee, "companies.stop")

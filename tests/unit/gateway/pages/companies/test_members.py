@@ -21,7 +21,7 @@ def test_a_new_representative_sees_the_members_before_acting() -> None:
     assert "onehall_acting" not in client.cookies
 
 
-@pytest.mark.parametrize("pressed", [{"remove": "m-2"}, {"review": "remove"}])
+@pytest.mark.parametrize("pressed", [{"remove": "m-2"}, {"_review": "remove"}])
 def test_removing_asks_first(pressed: dict[str, str]) -> None:
     _, client = signed_in({"identity.get_company": COMPANY})
     page = client.post(PAGE, data=pressed)
