@@ -14,7 +14,7 @@ from urllib.parse import urlencode
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound, StepUpRequired, TooManyDrafts
+from contracts.errors import PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired, TooManyDrafts
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.companies.for_whom import ask_for_whom
 from gateway.pages.documents.attachments import save_uploads
@@ -65,6 +65,8 @@ async def _start(page: Page, code: str, posted: Mapping[str, Any] | None = None)
     """Return the data for the page before the form. If the service item needs a higher level of identity assurance,
     raise `StepUpRequired` now, so that nobody fills in a form that they may not send."""
     start = await get_start(page, code, posted)
+    if page.actor.is_company and start.item.get("audience", "individual") == "individual":
+        raise NotPermitted("submit_case", PERSONS_ONLY)
     if start.item.get("assurance", 1) > max(page.actor.acr, 1):
         raise StepUpRequired(start.item["assurance"])
     return start

@@ -8,6 +8,7 @@ from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.counter import at_counter
 from tests.support.e2e.pages import answer, base, browser, follow, press, send, sign_in_unseen, visiting  # noqa: F401
 from tests.support.factories.companies import new_credit_code
+from tests.support.factories.sample_files import picture
 
 pytestmark = pytest.mark.slow
 
@@ -28,7 +29,7 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
         follow(clerk.get_by_role("button", name=FOR_COMPANY))
         expect(clerk.locator(".oh-on-behalf")).to_contain_text(NAME)
 
-    with visiting(browser, base, "zh-Hans") as owner, visiting(browser, base, "zh-Hans") as employee:
+    with visiting(browser, base, "zh-Hans") as owner, visiting(browser, base, "zh-Hans", scripts=False) as employee:
         for page, username in ((owner, "citizen2"), (employee, "citizen")):
             page.set_viewport_size(PHONE)
             sign_in_unseen(page, username)
@@ -40,10 +41,14 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
 
         employee.goto("/account/companies")
         press(employee, "companies.accept")
+        # a new session, because another gateway process may have cached this one without the company
+        employee.context.clear_cookies(name="onehall_web")
         employee.goto("/items/restaurant-licence/apply")
         follow(employee.get_by_role("button", name=FOR_COMPANY))
         expect(employee.locator(".oh-acting")).to_contain_text(NAME)
         answer(employee, {"premises": "广安区幸福路8号"})
+        plan = {"name": "plan.png", "mimeType": "image/png", "buffer": picture()}
+        employee.locator("input[type=file]:not([capture])").set_input_files(plan)
         send(employee)
         number = employee.url.split("/cases/")[1].split("?")[0]
         for action in ("accept", "approve"):

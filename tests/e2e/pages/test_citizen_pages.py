@@ -304,6 +304,8 @@ PAGES = {
     "sessions": ("citizen", "/account/sessions?told=app"),
     "wrong sign-out": ("nobody", "/oauth/logout?client_id=nobody"),
     "mandates": ("citizen", "/account/mandates?told=granted"),
+    "companies": ("owner", "/account/companies"),
+    "for whom": ("owner", "/items/restaurant-licence/apply"),
     "authorise": ("citizen", "/account/mandates/new"),
     "staff guide": ("supervisor", "/help/staff"),
     "worklist": ("officer", "/work"),
