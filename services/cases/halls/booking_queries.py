@@ -98,7 +98,7 @@ def _is_own(tx: Transaction, ticket: Ticket) -> bool:
 
 def _documents(item: Mapping[str, Any], state: Mapping[str, Any] | None) -> list[BookedDocument]:
     """Say of each document whether to bring it. Without the `state` of a draft or a case, the situation is unknown."""
-    status = {}
+    status: dict[str, str] = {}
     if state:
         uploaded = [each["code"] for each in state["asked"] if each["files"]]
         status |= dict.fromkeys([*uploaded, *state["seen"]], "provided")
