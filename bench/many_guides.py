@@ -181,8 +181,10 @@ def _start(platform: Platform) -> float:
 def _wait_for_catalogue(platform: Platform, database: Database) -> None:
     with database.transaction() as session:
         versions = store.load_published_versions(session).values()
-    wanted = len(versions), sum(each.is_online for each in versions)
-    wait_until("all items are listed", lambda: (_total(platform), _total(platform, online="true")) == wanted, _TIMEOUT)
+    expected = len(versions), sum(each.is_online for each in versions)
+    wait_until(
+        "all items are listed", lambda: (_total(platform), _total(platform, online="true")) == expected, _TIMEOUT
+    )
 
 
 def _total(platform: Platform, **filters: str) -> int:

@@ -42,19 +42,19 @@ class Spellings(Generic[Named]):
 
     def nearest(self, spelling: str) -> Named | None:
         """Return the entry that was probably meant, or None if none is similar."""
-        wanted = folded(spelling)
-        if wanted not in self._nearest:
-            near = get_close_matches(wanted, self._spelled, 1) or self._abbreviated(wanted)
-            self._nearest[wanted] = self._entries(near[0])[0] if near else None
-        return self._nearest[wanted]
+        query = folded(spelling)
+        if query not in self._nearest:
+            near = get_close_matches(query, self._spelled, 1) or self._abbreviated(query)
+            self._nearest[query] = self._entries(near[0])[0] if near else None
+        return self._nearest[query]
 
     def _entries(self, spelling: str) -> list[Named]:
         found = list(self._spelled.get(spelling, {}).values())
         return [entry for entry in found if not entry.get("closed")] or found
 
-    def _abbreviated(self, wanted: str) -> list[str]:
+    def _abbreviated(self, query: str) -> list[str]:
         """Chinese abbreviations keep some characters of a name in their order: 住建局 for 住房和城乡建设局."""
-        if wanted.isascii() or len(wanted) < 2:
+        if query.isascii() or len(query) < 2:
             return []
-        pattern = re.compile("".join(f"[^{char}]*{char}" for char in map(re.escape, wanted)))
+        pattern = re.compile("".join(f"[^{char}]*{char}" for char in map(re.escape, query)))
         return sorted(filter(pattern.match, self._spelled), key=len)

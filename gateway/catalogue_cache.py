@@ -66,8 +66,8 @@ class Items:
 
     async def names(self, codes: Iterable[str | None]) -> dict[str, dict[str, str]]:
         """Return the names of these items by their codes. Unknown codes are left out."""
-        wanted = sorted(set(filter(None, codes)))
-        return (await self._rpc.call(cases.get_names, [], [], wanted))["items"] if wanted else {}
+        unique = sorted(set(filter(None, codes)))
+        return (await self._rpc.call(cases.get_names, [], [], unique))["items"] if unique else {}
 
     async def names_in(self, rows: Iterable[dict[str, Any]]) -> dict[str, dict[str, str]]:
         """Return the names of the items that these rows have as their `item`."""

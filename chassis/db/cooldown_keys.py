@@ -27,11 +27,11 @@ _CLAIM = Prepared(
     "claim_keys",
     """
     INSERT INTO recently (key, until)
-    SELECT wanted.key, :until FROM unnest(CAST(:keys AS bytea[])) AS wanted (key)
+    SELECT requested.key, :until FROM unnest(CAST(:keys AS bytea[])) AS requested (key)
     WHERE NOT EXISTS (
-        SELECT FROM recently WHERE recently.key = wanted.key AND recently.until > :now AND recently.until <= :latest
+        SELECT FROM recently WHERE recently.key = requested.key AND recently.until > :now AND recently.until <= :latest
     )
-    ORDER BY wanted.key
+    ORDER BY requested.key
     ON CONFLICT (key) DO UPDATE SET until = excluded.until WHERE recently.until <= :now OR recently.until > :latest
     RETURNING key
     """,

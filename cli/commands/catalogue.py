@@ -122,8 +122,8 @@ def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
     lines = []
     try:
         with database.transaction() as session:
-            wanted = [*codes, *(store.list_still_shipped(session) if demo else ())]
-            for before, after in withdrawal.withdraw(session, wanted, successor, now):
+            selected = [*codes, *(store.list_still_shipped(session) if demo else ())]
+            for before, after in withdrawal.withdraw(session, selected, successor, now):
                 instead = after.description[WITHDRAWN].get("successor")
                 what = "withdrawn" + (f", successor {instead}" if instead else "")
                 note_change(session, "item", after.code, what)

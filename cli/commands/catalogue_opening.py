@@ -163,7 +163,7 @@ def _with_officers(catalogue: Catalogue, directory: Directory, items: Sequence[S
     return [item.code for item in items if item in staffed]
 
 
-def _change(codes: Sequence[str], summary: str, selected: int, wanted: int, *, online: bool) -> None:
+def _change(codes: Sequence[str], summary: str, selected: int, attempted: int, *, online: bool) -> None:
     checking = translate("checking {done:,} of {total:,} services")
     with Progress(checking.format(done=0, total=len(codes))) as progress:
 
@@ -174,6 +174,6 @@ def _change(codes: Sequence[str], summary: str, selected: int, wanted: int, *, o
             changed = commands.set_online(cases_database(), codes, operator_actor().subject, show, online=online)
         except BrokenCatalogue as broken:
             refuse(map(str, broken.errors), "changed")
-    result = summary.format(done=len(changed), same=selected - wanted, left=wanted - len(changed))
+    result = summary.format(done=len(changed), same=selected - attempted, left=attempted - len(changed))
     click.echo(result)
     progress.end_log(result)

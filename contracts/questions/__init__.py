@@ -2,7 +2,7 @@
 
 from contracts.questions.conditions import Condition
 from contracts.questions.flattening import flatten, unflatten
-from contracts.questions.form import Answer, Document, Form, Row, WantedDocument, cell_key, with_row_ids
+from contracts.questions.form import Answer, ApplicableDocument, Document, Form, Row, cell_key, with_row_ids
 from contracts.questions.question import DEFAULT_ROWS, MAX_ROWS, ROW_ID, Kind, Question, kind_of
 
 __all__ = [
@@ -10,13 +10,13 @@ __all__ = [
     "MAX_ROWS",
     "ROW_ID",
     "Answer",
+    "ApplicableDocument",
     "Condition",
     "Document",
     "Form",
     "Kind",
     "Question",
     "Row",
-    "WantedDocument",
     "cell_key",
     "flatten",
     "kind_of",

@@ -12,7 +12,7 @@ def flatten(item: Mapping[str, Any], answers: Mapping[str, Any]) -> tuple[dict[s
     """Return an item and its answers with a question for each cell, such as `holders-k3-share`.
 
     A group stays, before its cells. It has no columns any more, and its answer is the list of its rows' ids. The
-    documents are left as they are: see `Form.wanted`.
+    documents are left as they are: see `Form.documents_for`.
     """
     fields = (item.get("form") or {}).get("properties", {})
     if not any(each.get("x-kind") == "rows" and "items" in each for each in fields.values()):

@@ -1,4 +1,4 @@
-"""A form, and what follows from its answers: the questions that it asks, computed values, and wanted documents.
+"""A form, and what follows from its answers: the questions that it asks, computed values, and applicable documents.
 
 Answers may be incomplete or invalid, as in a draft. Only `cases` decides whether they are valid.
 """
@@ -108,7 +108,7 @@ class Document:
 
 
 @dataclass(frozen=True, slots=True)
-class WantedDocument:
+class ApplicableDocument:
     document: Document
     row: Row | None
 
@@ -157,11 +157,11 @@ class Form:
         """Return the answers without those that are not asked, and with fresh computed values. Unknown names stay."""
         return _Scope(self.questions, answers).asked()
 
-    def wanted(self, answers: Mapping[str, Any]) -> list[WantedDocument]:
+    def documents_for(self, answers: Mapping[str, Any]) -> list[ApplicableDocument]:
         """Return the documents that these answers ask for, required or not."""
         form = _Scope(self.questions, answers)
         return [
-            WantedDocument(document, scope.row)
+            ApplicableDocument(document, scope.row)
             for document in self.documents
             if not document.for_each or form.get(document.for_each)
             for scope in (form.rows(document.for_each) if document.for_each else [form])

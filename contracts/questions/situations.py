@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any, Final
 
-from contracts.questions.form import Document, Form, WantedDocument
+from contracts.questions.form import ApplicableDocument, Document, Form
 
 QUESTION: Final = "situation"
 TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "Your situation"}
@@ -36,15 +36,15 @@ def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[s
     if not has_conditions(item):
         return item
     form = Form.of(item)
-    wanted = {each.code: each.described for each in form.wanted(answers)}
+    applicable = {each.code: each.described for each in form.documents_for(answers)}
     others = [
         each.described | {"required": False, "may_be_declared": False}
         for document in form.documents
         for each in _instances(document, form, answers)
-        if each.code not in wanted
+        if each.code not in applicable
     ]
     return item | {
-        "documents": [*wanted.values(), *(each for each in others if each["code"] in also)],
+        "documents": [*applicable.values(), *(each for each in others if each["code"] in also)],
         "other_documents": [each for each in others if each["code"] not in also],
         "document_rules": item["documents"],
     }
@@ -58,7 +58,7 @@ def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
 
 
-def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[WantedDocument]:
+def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[ApplicableDocument]:
     if document.for_each:
-        return [WantedDocument(document, row) for row in form.rows(document.for_each, answers)]
-    return [WantedDocument(document, None)]
+        return [ApplicableDocument(document, row) for row in form.rows(document.for_each, answers)]
+    return [ApplicableDocument(document, None)]

@@ -56,10 +56,11 @@ _SAVE = text(
 )
 _FIND = text(
     """
-    SELECT wanted.about, wanted.version, wanted.own, COALESCE(written.texts, kept.texts) AS said
-    FROM unnest(CAST(:about AS text[]), CAST(:versions AS text[]), CAST(:own AS int[])) AS wanted (about, version, own)
-    LEFT JOIN message_texts AS written ON written.event = wanted.about AND written.version = wanted.own
-    LEFT JOIN wordings AS kept ON kept.about = wanted.about AND kept.version = wanted.version
+    SELECT requested.about, requested.version, requested.own, COALESCE(written.texts, kept.texts) AS said
+    FROM unnest(CAST(:about AS text[]), CAST(:versions AS text[]), CAST(:own AS int[]))
+        AS requested (about, version, own)
+    LEFT JOIN message_texts AS written ON written.event = requested.about AND written.version = requested.own
+    LEFT JOIN wordings AS kept ON kept.about = requested.about AND kept.version = requested.version
     """
 )
 

@@ -150,7 +150,7 @@ async def _show_new_documents(
     """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
     rules = situations.unresolved(item)
     shown = text_in(posted, "_documents").split()
-    if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).wanted(form.content)):
+    if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).documents_for(form.content)):
         return None
     try:
         await _save(page, draft, item, posted)

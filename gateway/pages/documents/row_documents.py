@@ -14,7 +14,7 @@ def rows_of_documents(item: dict[str, Any], answers: Mapping[str, Any]) -> dict[
     """Return the row of each document that has one, by the document's code. `item` is resolved."""
     if "document_rules" not in item:
         return {}
-    return {each.code: each.row for each in Form.of(situations.unresolved(item)).wanted(answers) if each.row}
+    return {each.code: each.row for each in Form.of(situations.unresolved(item)).documents_for(answers) if each.row}
 
 
 def owners_of_documents(item: dict[str, Any], answers: Mapping[str, Any]) -> dict[str, str]:

@@ -169,8 +169,8 @@ def attach_to_case(
         documents = list(domain.documents_of(item))
         store.bind_joint(session, draft, filing.applicant, documents, number=number, joint=joint)
     elif draft is not None:
-        wanted = list(domain.documents_of(item)) if situations.has_conditions(filing.item.description) else None
-        store.bind(session, draft, filing.applicant, number, wanted)
+        applicable = list(domain.documents_of(item)) if situations.has_conditions(filing.item.description) else None
+        store.bind(session, draft, filing.applicant, number, applicable)
     if filing.documents:
         _attach_named(session, filing, item, filing.documents, number=number, joint=joint)
 

@@ -31,7 +31,7 @@ _STILL_SHIPPED = text(
 _HAS_ITEMS = text("SELECT EXISTS (SELECT FROM published_items)")
 _CONTENTS = text(
     "SELECT v.content FROM item_versions v"
-    " JOIN jsonb_to_recordset(CAST(:wanted AS jsonb)) AS wanted(code text, version integer) USING (code, version)"
+    " JOIN jsonb_to_recordset(CAST(:requested AS jsonb)) AS requested(code text, version integer) USING (code, version)"
 )
 _SOURCES = text(
     "SELECT code, source FROM published_items JOIN item_versions USING (code, version)"
@@ -162,7 +162,7 @@ def load_versions(session: Session, keys: Sequence[tuple[str, int]]) -> list[dic
     if not keys:
         return []
     rows = json.dumps([{"code": code, "version": version} for code, version in keys])
-    return [_loaded(content) for content in session.execute(_CONTENTS, {"wanted": rows}).scalars()]
+    return [_loaded(content) for content in session.execute(_CONTENTS, {"requested": rows}).scalars()]
 
 
 def load_version(session: Session, code: str, version: int) -> dict[str, Any] | None:

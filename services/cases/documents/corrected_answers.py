@@ -33,8 +33,8 @@ def discard_unwanted(tx: Transaction, number: str, item: dict[str, Any]) -> None
         return
     requested = {code for each in requests_in(store.load_history(tx.session, number)) for code in each.documents}
     resolved = situations.resolve(item, store.load_form(tx.session, number), requested)
-    wanted, others = domain.documents_of(resolved), {each["code"] for each in resolved["other_documents"]}
+    applicable, others = domain.documents_of(resolved), {each["code"] for each in resolved["other_documents"]}
     for file in attachments.list_of_case(tx.session, tx.ciphers.files, number):
-        is_kept = file.document in wanted or (file.document in others and file.answers is None)
+        is_kept = file.document in applicable or (file.document in others and file.answers is None)
         if not (is_kept or file.is_result or file.is_of_step or file.is_answer_photo):
             attachments.abandon(tx.session, file.id)

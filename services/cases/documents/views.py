@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.case_responses import DocumentsView, DocumentView
-from contracts.questions import Document, WantedDocument, situations
+from contracts.questions import ApplicableDocument, Document, situations
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, declarable, printed_in
 from services.cases.attachments.views import attachment_view
@@ -82,7 +82,8 @@ def resolve_for_case(
     # a correction that is not sent yet may have files for rows that it will add
     unsent = {each.document for each in files if each.answers is not None} - domain.documents_of(resolved).keys()
     resolved["documents"] += [
-        WantedDocument(Document.of(each), None).described | {"code": code, "required": False, "may_be_declared": False}
+        ApplicableDocument(Document.of(each), None).described
+        | {"code": code, "required": False, "may_be_declared": False}
         for code in sorted(unsent)
         for each in item["documents"]
         if code.startswith(f"{each['code']}--")

@@ -122,8 +122,8 @@ def _fitting(
 
 def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the earlier case's files for documents that the applicant still has to hand in today."""
-    wanted = [each.described for each in offered.form.wanted(answers)]
-    documents = documents_of(offered.description | {"documents": wanted})
+    applicable = [each.described for each in offered.form.documents_for(answers)]
+    documents = documents_of(offered.description | {"documents": applicable})
     return [
         to_check_view(file, documents[file.document])
         for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)

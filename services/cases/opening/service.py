@@ -28,8 +28,8 @@ class OpeningEntrypoints(CasesBase):
             if code is not None and not items:
                 raise NotFound("item", code)
             rows = queries.list_states(tx.session, tx.catalogue, items)
-        wanted = ("open",) if not online else ("guide", "no-documents") if code else ("guide",)
-        codes = [row["code"] for row in rows if row["state"] in wanted]
+        states = ("open",) if not online else ("guide", "no-documents") if code else ("guide",)
+        codes = [row["code"] for row in rows if row["state"] in states]
         try:
             changed = commands.set_online(self.database, codes[:BATCH_SIZE], self.actor.subject, _yield, online=online)
         except BrokenCatalogue as broken:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from contracts.questions import Form, WantedDocument
+from contracts.questions import ApplicableDocument, Form
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Change
 from services.cases.workflow.procedure import Procedure
@@ -16,7 +16,7 @@ def with_cells(procedure: Procedure, form: Form, answers: Mapping[str, Any]) -> 
     if not answers:
         return procedure
     codes = {
-        WantedDocument(document, row).code: document.code
+        ApplicableDocument(document, row).code: document.code
         for document in form.documents
         for row in (form.rows(document.for_each, answers) if document.for_each else [None])
     }
@@ -50,5 +50,5 @@ def _labels(form: Form, answers: Mapping[str, Any]) -> dict[str, Mapping[str, st
     labels = {each.key: each.title for each in form.walk(answers) if each.row}
     for document in form.documents:
         for row in form.rows(document.for_each, answers) if document.for_each else ():
-            labels[WantedDocument(document, row).code] = row.label(document.described["name"])
+            labels[ApplicableDocument(document, row).code] = row.label(document.described["name"])
     return labels

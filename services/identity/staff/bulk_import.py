@@ -139,8 +139,8 @@ def _organisation_errors(session: Session, people: Sequence[Person]) -> list[Sta
 def _plan_additions(call: Call, session: Session, plan: _Plan, people: Sequence[Person], matching: Matching) -> None:
     named = [(person.username, person) for person in people if person.username and person not in matching.accounts]
     wishes = call.offload(list, map(wished_usernames, matching.newcomers))
-    wanted = {*(username for username, _ in named), *(username for wished in wishes for username in wished)}
-    taken = bulk_store.list_usernames(session, {username.rstrip(string.digits) for username in wanted})
+    candidates = {*(username for username, _ in named), *(username for wished in wishes for username in wished)}
+    taken = bulk_store.list_usernames(session, {username.rstrip(string.digits) for username in candidates})
     for username, person in named:
         if username in taken or not sheet_rows.is_usable(username, person):
             plan.errors.append(error(person.row, "username", "taken" if username in taken else "format"))

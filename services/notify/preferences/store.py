@@ -70,13 +70,13 @@ _OFFER_NO_MORE = text("DELETE FROM news_channels WHERE channel <> ALL (CAST(:cha
 _TOKENS = Prepared(
     "unsubscribe_tokens",
     """
-    WITH wanted AS (
+    WITH requested AS (
         SELECT subject, topic FROM unnest(CAST(:subjects AS text[]), CAST(:topics AS text[])) AS pair (subject, topic)
     ), made AS (
         INSERT INTO unsubscribe_tokens (subject, topic)
-        SELECT subject, topic FROM wanted
+        SELECT subject, topic FROM requested
         WHERE NOT EXISTS (
-            SELECT FROM unsubscribe_tokens AS t WHERE t.subject = wanted.subject AND t.topic = wanted.topic
+            SELECT FROM unsubscribe_tokens AS t WHERE t.subject = requested.subject AND t.topic = requested.topic
         )
         ORDER BY subject, topic
         ON CONFLICT (subject, topic) DO UPDATE SET topic = excluded.topic
@@ -84,7 +84,7 @@ _TOKENS = Prepared(
     )
     SELECT subject, topic, CAST(token AS text) AS token FROM made
     UNION ALL
-    SELECT subject, topic, CAST(token AS text) FROM unsubscribe_tokens JOIN wanted USING (subject, topic)
+    SELECT subject, topic, CAST(token AS text) FROM unsubscribe_tokens JOIN requested USING (subject, topic)
     """,
 )
 

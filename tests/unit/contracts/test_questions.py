@@ -28,13 +28,13 @@ def test_a_hidden_answer_counts_in_no_condition_sum_or_document() -> None:
     item["form"]["properties"]["rent"]["x-show-within"] = {"total": {"from": "1"}}
     form, answers = Form.of(item), company_answers(situation="change", rent="5.00", total="40")
     assert answers.keys() - form.asked(answers).keys() == {"holders", "total", "rent"}
-    assert [each.code for each in form.wanted(answers)] == ["charter", "old-licence"]
+    assert [each.code for each in form.documents_for(answers)] == ["charter", "old-licence"]
 
 
 def test_each_row_has_its_own_conditions_and_documents() -> None:
     answers = company_answers(area="500", holders=[FIRST | {"type": "firm"}, SECOND])
     assert ["number" in row for row in FORM.asked(answers)["holders"]] == [False, True]
-    wanted = FORM.wanted(answers)
+    wanted = FORM.documents_for(answers)
     assert [each.code for each in wanted] == ["charter", "fire-plan", "holder-id--p1"]
     assert (wanted[-1].described["name"]["zh-Hans"], wanted[-1].described["required"]) == ("股东 2：身份证件", True)
 

@@ -131,8 +131,8 @@ def check_together(report: Report, published: Sequence[Description]) -> None:
             *document_kinds_of([*new, *old]),
             *(each["result"]["code"] for each in [*new, *old] if "result" in each),
         ]
-        wanted = {proof for each in new for document in each.get("documents", ()) for proof in document["proofs"]}
-        report.errors += [_with_proposal(each, wanted, known) for each in rules.errors_across_items(new, old)]
+        proof_codes = {proof for each in new for document in each.get("documents", ()) for proof in document["proofs"]}
+        report.errors += [_with_proposal(each, proof_codes, known) for each in rules.errors_across_items(new, old)]
     _check_copies(report, others, {each["code"]: each for each in published})
     for file in report.files:
         _check_codes_stay(report, file, published)

@@ -189,30 +189,32 @@ class _Proposal:
             )
 
     def _match(self, part: _Part) -> None:
-        wanted = self._wanted(part)
-        partners = {part.questions[name].schema.get(key) for name in wanted for key in PARTNERS}
+        included = self._included_names(part)
+        partners = {part.questions[name].schema.get(key) for name in included for key in PARTNERS}
         # formulas can be compared only when their operands have their joint names
-        for name in sorted(wanted, key=lambda each: (each in partners, bool(part.questions[each].computed))):
+        for name in sorted(included, key=lambda each: (each in partners, bool(part.questions[each].computed))):
             if name in part.names:
                 continue
             joint = self._joint_name(part, name)
             shared = self._schema_of(joint)
             self._assign(part, name, joint)
             for key in PARTNERS:
-                if (partner := part.questions[name].schema.get(key)) in wanted and partner not in part.names:
+                if (partner := part.questions[name].schema.get(key)) in included and partner not in part.names:
                     self._assign(part, partner, shared.get(key) or self._free_name(part, partner))
 
-    def _wanted(self, part: _Part) -> list[str]:
+    def _included_names(self, part: _Part) -> list[str]:
         """A form that somebody wrote may leave out optional questions, so it only gains what is required."""
         names = [name for name in part.questions if part.is_open(name)]
         if self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
             return names
-        wanted = set(part.entry["fields"])
-        new = {name for name in names if is_required(part.questions[name])} - wanted
+        included = set(part.entry["fields"])
+        new = {name for name in names if is_required(part.questions[name])} - included
         while new:
-            wanted |= new
-            new = {other for name in new for other in names_in(part.questions[name].schema) if other in names} - wanted
-        return [name for name in names if name in wanted]
+            included |= new
+            new = {
+                other for name in new for other in names_in(part.questions[name].schema) if other in names
+            } - included
+        return [name for name in names if name in included]
 
     def _joint_name(self, part: _Part, name: str) -> str:
         schema = renamed_field(part.questions[name].schema, part.rename)

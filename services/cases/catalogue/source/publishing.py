@@ -239,7 +239,7 @@ def _require_valid_together(session: Session, plan: Plan) -> None:
     compatibility.require_upgraded(session, new)
     others = [(code, each.version) for code, each in plan.current.items() if code not in versions]
     # imported guides refer to no other item, so their thousands are loaded only if something seems to be missing
-    for wanted in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):
-        if not (errors := rules.errors_across_items(new, store.load_versions(session, wanted))):
+    for candidates in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):
+        if not (errors := rules.errors_across_items(new, store.load_versions(session, candidates))):
             return
     raise BrokenCatalogue(errors)

@@ -80,8 +80,8 @@ def _message(rule: str, expected: Any, value: Any) -> dict[str, str]:
     if rule in ("enum", "const"):
         return _unknown("unknown-value", value, expected if rule == "enum" else [expected])
     if rule == "type":
-        wanted = expected if isinstance(expected, str) else expected[0]
-        return localize("one-text" if wanted == "string" and isinstance(value, list) else f"type-{wanted}")
+        type_name = expected if isinstance(expected, str) else expected[0]
+        return localize("one-text" if type_name == "string" and isinstance(value, list) else f"type-{type_name}")
     if rule == "pattern":
         return localize(next((key for start, key in _PATTERNS.items() if expected.startswith(start)), "pattern-number"))
     return localize(_LIMITS.get(rule, "not-here"), limit=str(expected))

@@ -52,7 +52,7 @@ def list_broken(tx: Transaction, draft: Draft) -> list[Description]:
 
 def load_published(tx: Transaction, codes: Iterable[str]) -> dict[str, Description]:
     """The catalogue in memory follows a publication only a moment later."""
-    versions = store.load_published_versions(tx.session, wanted) if (wanted := list(codes)) else {}
+    versions = store.load_published_versions(tx.session, requested) if (requested := list(codes)) else {}
     return {code: tx.item(code, version).description for code, version in versions.items()}
 
 

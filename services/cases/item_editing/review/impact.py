@@ -82,8 +82,8 @@ def _errors(item: ServiceItem, form: Mapping[str, Any]) -> set[tuple[str, str]]:
 
 
 def _documents(item: ServiceItem, form: Mapping[str, Any]) -> set[str]:
-    wanted = (each.described for each in item.form.wanted(form))
-    return {each["code"] for each in wanted if each["required"] and each["source"] == "applicant"}
+    applicable = (each.described for each in item.form.documents_for(form))
+    return {each["code"] for each in applicable if each["required"] and each["source"] == "applicant"}
 
 
 def _is_eligible(item: ServiceItem, form: Mapping[str, Any], day: date) -> bool:

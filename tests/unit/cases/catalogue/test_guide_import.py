@@ -151,7 +151,9 @@ def test_a_special_situation_becomes_a_question_that_everybody_can_answer(online
     form = situations.form_of(item)
     assert {
         label["zh-Hans"]: [
-            each.described["name"]["zh-Hans"] for each in form.wanted({"situation": code}) if each.document.is_required
+            each.described["name"]["zh-Hans"]
+            for each in form.documents_for({"situation": code})
+            if each.document.is_required
         ]
         for code, label in form.questions["situation"].schema["x-labels"].items()
     } == {"导盲犬": ["申请表", "残疾人证"], "以上都不是": ["申请表"]}

@@ -33,9 +33,13 @@ def test_the_manuals_form_asks_computes_and_wants_what_it_says(check):
     assert (answers["capital"], [row["share"] for row in answers["holders"]]) == ("0.0004", ["75", "25"])
     errors = validation.errors_in(answers, validation.validator(item["form"]))
     assert {each["pointer"] for each in errors} == {"/form/dishes_other", "/form/exits", "/form/lease_to"}
-    wanted = [(each.code, each.described["required"], "is_own_id" in each.described) for each in form.wanted(answers)]
+    wanted = [
+        (each.code, each.described["required"], "is_own_id" in each.described) for each in form.documents_for(answers)
+    ]
     assert wanted == [(code, True, False) for code in ("plan", "holder-id--a", "holder-id--b")]
-    assert [each.code for each in form.wanted(answers | {"situation": "moved", "area": "499.99"})] == ["old-licence"]
+    assert [each.code for each in form.documents_for(answers | {"situation": "moved", "area": "499.99"})] == [
+        "old-licence"
+    ]
     assert Form.of({"form": item["result"]["granted"]}).asked(answers | {"months": 3})["subsidy"] == "18750.00"
 
 
