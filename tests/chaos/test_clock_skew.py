@@ -48,7 +48,9 @@ def file_case_with_correction_due_tonight(people, ledger):
     people.act("officer", number, "request_correction", note="?", missing=missing).raise_for_status()
     now = datetime.now(CITY)
     midnight = (now + timedelta(days=1)).replace(hour=0, minute=0, second=0, microsecond=0)
-    ledger.query("cases", "UPDATE cases SET answer_by = %s WHERE number = %s RETURNING 1", now.date(), number)
+    # a replica that has just started recalculates the last day from `answer_from`, so that moves back, too
+    backdated = "UPDATE cases SET answer_by = %s, answer_from = answer_from - 60 WHERE number = %s RETURNING 1"
+    ledger.query("cases", backdated, now.date(), number)
     moved = "UPDATE schedule SET due_at = %s, next_at = %s WHERE name = 'case-clock' AND key = %s RETURNING 1"
     assert ledger.query("cases", moved, midnight, midnight, number) == [(1,)]
     return number, max(EIGHT_HOURS, midnight - now + timedelta(hours=1))

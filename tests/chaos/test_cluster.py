@@ -15,7 +15,7 @@ from chassis.messaging import outbox
 from contracts import topology
 from contracts.actors import SYSTEM
 from contracts.events import CaseClosed, CaseSubmitted
-from tests.chaos.support.cluster import AMQP, MANAGEMENT, SIZE, balanced, cluster
+from tests.chaos.support.cluster import AMQP, MANAGEMENT, SIZE, START_SECONDS, balanced, cluster
 from tests.support.servers.processes import running, wait_until
 
 QUEUE = topology.service_queue("rating", "cases").name
@@ -86,7 +86,7 @@ def test_a_killed_node_and_a_network_partition_lose_no_confirmed_event(servers, 
         nodes[0].kill()
         publishing.wait_for_more(50)
         nodes[0].start()
-        wait_until("it is back in the cluster", nodes[0].accepts)
+        wait_until("it is back in the cluster", nodes[0].accepts, START_SECONDS)
 
         nodes[1].cut()
         wait_until("the minority refuses", lambda: not nodes[1].accepts())

@@ -129,8 +129,10 @@ class Node:
             "RABBITMQ_CONFIG_FILE": str(self._folder / "rabbitmq.conf"),
             "RABBITMQ_ALLOW_INPUT": "1",
             "RABBITMQ_SERVER_START_ARGS": "-noinput",
-            # one scheduler each: there are three of them on one machine
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"-kernel net_ticktime {TICK_SECONDS} +S 1:1",
+            # one scheduler each, and no busy waiting: there are three of them on one machine
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": (
+                f"-kernel net_ticktime {TICK_SECONDS} +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none"
+            ),
         }
 
 
