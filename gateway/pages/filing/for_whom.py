@@ -22,5 +22,5 @@ async def ask_for_whom(page: Page, code: str) -> Response | None:
         return None
     myself = f"{page.request.url.path}?{urlencode([*params.multi_items(), ('myself', '1')])}"
     return page.render(
-        "companies/for_whom.html", item=item, companies=companies, target=page.path_and_query, myself=myself
+        "filing/for_whom.html", item=item, companies=companies, target=page.path_and_query, myself=myself
     )
