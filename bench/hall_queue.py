@@ -32,7 +32,7 @@ _SEED = """
     INSERT INTO tickets (id, hall, day, line, number, state, counter, arrived_at, called_at)
     SELECT gen_random_uuid(), 'civic-centre', %(day)s, line, line || to_char(n / 3 %% 999 + 1, 'FM000'),
            CASE WHEN n < 40 THEN 'serving' WHEN n < 40 + %(phones)s THEN 'waiting' ELSE 'served' END,
-           CASE WHEN n < 40 THEN n END, now(), CASE WHEN n < 40 THEN now() END
+           CASE WHEN n < 40 THEN n END, now() - n * interval '1 second', CASE WHEN n < 40 THEN now() END
     FROM generate_series(1, 5000) n, chr(65 + n %% 3) line;
     INSERT INTO counters (hall, day, number, clerk, lines, ticket)
     SELECT hall, day, counter, id::text, ARRAY[line], id FROM tickets WHERE state = 'serving';

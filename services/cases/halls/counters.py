@@ -3,7 +3,6 @@ counter has another by now. So a repeated press is harmless."""
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -58,7 +57,7 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
         return _listed(current) if current else None
     if current:
         store.change(tx.session, current, state="missed" if is_missed else "served", ended_at=tx.now)
-    order = _order(tx, store.of_day(tx.session, day.hall, day.day, "waiting"), counter.lines, day.calls)
+    order = _order(tx, store.front_of_lines(tx.session, day.hall, day.day, MAX_UPCOMING), counter.lines, day.calls)
     _seat(tx, counter, order[0].id if order else None)
     if not order:
         return None
@@ -117,14 +116,14 @@ def get_queue(tx: Transaction) -> QueueView:
     hall, today = require_clerk(tx), day_of(tx.now)
     counter = _counter_of(tx)
     current, lines = _ticket_at(tx, counter), counter.lines if counter else list(hall.lines)
-    found = store.of_day(tx.session, hall.code, today, "waiting", "missed")
-    waiting = [each for each in found if each.state == "waiting"]
+    found = store.of_day(tx.session, hall.code, today, "missed")
+    waiting = store.front_of_lines(tx.session, hall.code, today, MAX_UPCOMING)
     order = _order(tx, waiting, lines, store.calls_of(tx.session, hall.code, today))
     return QueueView(
         counter=counter.number if counter else None,
         lines=lines,
         ticket=_listed(current) if current else None,
-        waiting=dict(Counter(each.line for each in waiting)),
+        waiting=store.count_waiting(tx.session, hall.code, today),
         upcoming=[_listed(each) for each in order[:MAX_UPCOMING]],
         missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=lambda each: each["number"]),
     )

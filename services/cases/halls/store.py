@@ -7,7 +7,20 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from sqlalchemy import Boolean, Column, ColumnElement, Date, DateTime, Integer, MetaData, Table, Text, Uuid, select
+from sqlalchemy import (
+    Boolean,
+    Column,
+    ColumnElement,
+    Date,
+    DateTime,
+    Integer,
+    MetaData,
+    Table,
+    Text,
+    Uuid,
+    func,
+    select,
+)
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, insert
 
 from chassis.db import job_scheduler
@@ -157,3 +170,18 @@ def waiting_beside(session: Session, ticket: Ticket) -> list[Ticket]:
         Ticket(id=key, number=number, priority=priority, starts_at=starts_at, arrived_at=arrived_at, **same)
         for key, number, priority, starts_at, arrived_at in session.execute(columns.filter_by(**same)).all()
     ]
+
+
+def front_of_lines(session: Session, hall: str, day: date, calls: int) -> list[Ticket]:
+    """Return all whom the next `calls` can reach: the first arrivals of each line, and whoever may overtake them."""
+    place = func.rank().over(partition_by=tickets.c.line, order_by=tickets.c["arrived_at", "number"])
+    may_overtake = tickets.c.priority | tickets.c.starts_at.is_not(None)
+    marked = select(tickets, ((place <= calls) | may_overtake).label("is_near"))
+    waiting = marked.filter_by(hall=hall, day=day, state="waiting").subquery()
+    near = select(*(waiting.c[column.name] for column in tickets.c)).where(waiting.c.is_near)
+    return [Ticket(**row) for row in session.execute(near).mappings()]
+
+
+def count_waiting(session: Session, hall: str, day: date) -> dict[str, int]:
+    waiting = select(tickets.c.line, func.count()).filter_by(hall=hall, day=day, state="waiting")
+    return {row[0]: row[1] for row in session.execute(waiting.group_by(tickets.c.line))}
