@@ -45,17 +45,17 @@ class HallBoard(BaseModel):
 
 
 class TicketRequest(BaseModel):
-    model_config = ConfigDict(extra="forbid")
+    model_config = ConfigDict(extra="forbid", strict=True)
     line: str = Field(pattern="^[A-Z]$")
 
 
 class ArrivalRequest(BaseModel):
-    model_config = ConfigDict(extra="forbid")
+    model_config = ConfigDict(extra="forbid", strict=True)
     code: str = Field(max_length=64, description="what the QR code of the booking holds")
 
 
 class TicketReport(BaseModel):
-    model_config = ConfigDict(extra="forbid")
+    model_config = ConfigDict(extra="forbid", strict=True)
     number: str = Field(pattern="^[A-Z][0-9]{3}$", description="the line's letter and three digits")
     state: Literal["waiting", "called", "serving", "served", "missed"]
     counter: int | None = Field(None, ge=1, le=999)
