@@ -165,7 +165,7 @@ def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]
 def waiting_beside(session: Session, ticket: Ticket) -> list[Ticket]:
     """Return who waits in the ticket's line. Every phone polls this, so only what decides their order is read."""
     same: dict[str, Any] = {"hall": ticket.hall, "day": ticket.day, "line": ticket.line, "state": "waiting"}
-    columns = select(tickets.c.id.cast(Text), tickets.c["number", "priority", "starts_at", "arrived_at"])
+    columns = select(tickets.c.id.cast(Text), *tickets.c["number", "priority", "starts_at", "arrived_at"])
     return [
         Ticket(id=key, number=number, priority=priority, starts_at=starts_at, arrived_at=arrived_at, **same)
         for key, number, priority, starts_at, arrived_at in session.execute(columns.filter_by(**same)).all()
