@@ -48,6 +48,11 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "請填寫大廳的開放時間，或為每個隊列填寫時間。",
         "Enter opening hours for the hall, or for each of its lines.",
     ),
+    "line-booked": (
+        "队列 {value} 还有 {count} 个预约。请先把可预约人数改为 0，再等预约办完，或请窗口人员取消。",
+        "隊列 {value} 還有 {count} 個預約。請先把可預約人數改為 0，再等預約辦完，或請窗口人員取消。",
+        "Line {value} has bookings ({count}). Set its bookable places to 0, then wait or have a clerk cancel them.",
+    ),
     "line-item": (
         "没有代码为 {value} 的事项，请核对。",
         "沒有代碼為 {value} 的事項，請核對。",

@@ -195,7 +195,8 @@ async def _delete(editor: Editor, entry: Entry, is_sure: bool) -> Response:
     faults = await editor.change(delete=code, dry_run=not is_sure)
     if is_sure and not faults:
         return await editor.done("restored" if is_shipped else "deleted", code)
-    if faults and (entry.get("closed") or editor.directory.is_read_only):
+    # a hall whose lines have bookings cannot be closed either
+    if faults and ("lines" in faults or entry.get("closed") or editor.directory.is_read_only):
         return editor.render_form(entry, faults={"": " ".join(faults.values())})
     action = "close" if faults else "restore" if is_shipped else "delete"
     question = Confirmation(

@@ -47,6 +47,8 @@ def change_directory(
             raise TextChanged("directory", f"{conflict['kind']}/{conflict['code']}", version.revision)
     errors += directory_rules.errors_between(before, after, differences)
     errors += _errors_of_lines(editing, before, after)
+    # lines that have errors are missing from `after`, but nobody wants to delete them
+    errors = errors or usage.errors_of_bookings(editing, before, after)
     errors += usage.errors_of_deletions(editing, after, differences, in_use)
     errors = list({(each["kind"], each["code"], each["field"], str(each["values"])): each for each in errors}.values())
     if errors or dry_run or not differences:

@@ -27,6 +27,9 @@ _FILTERS = (
     "(SELECT owner, filter FROM subscriptions WHERE ended_at IS NULL UNION ALL"
     " SELECT grantee, filter FROM agreements WHERE ended_at IS NULL AND ends_at > now()) AS filters"
 )
+_BOOKINGS = text(
+    "SELECT hall, line, count(*) FROM tickets WHERE hall = ANY (:halls) AND state = 'booked' GROUP BY hall, line"
+)
 _USES: dict[Kind, dict[str, str]] = {
     "regions": {
         "cases": "SELECT unnest(ARRAY[region, left(region, 6)]) FROM cases",
@@ -81,6 +84,11 @@ def find_uses(session: Session, kind: Kind, codes: Collection[str]) -> dict[str,
         statement = text(f"SELECT DISTINCT code FROM ({listed}) AS used (code) WHERE code = ANY (:codes)")  # noqa: S608
         found = dict.fromkeys(session.execute(statement, {"codes": list(codes)}).scalars(), user) | found
     return found
+
+
+def count_bookings(session: Session, halls: Collection[str]) -> dict[tuple[str, str], int]:
+    """Count the open bookings by hall and line."""
+    return {(hall, line): count for hall, line, count in session.execute(_BOOKINGS, {"halls": list(halls)})}
 
 
 def load_picture(session: Session, digest: str) -> bytes | None:

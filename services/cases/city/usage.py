@@ -25,6 +25,21 @@ def errors_of_deletions(
     return errors
 
 
+def errors_of_bookings(editing: Editing, before: Directory, after: Directory) -> list[EntryError]:
+    """Refuse to end a line that has bookings, also by closing or deleting its hall: their holders would still come."""
+    ended = _open_lines(before) - _open_lines(after)
+    booked = store.count_bookings(editing.session, {hall for hall, _ in ended}) if ended else {}
+    return [
+        directory_rules.error("halls", hall, "lines", "line-booked", value=line, count=str(booked[hall, line]))
+        for hall, line in sorted(ended & booked.keys())
+    ]
+
+
+def _open_lines(entries: Directory) -> set[tuple[str, str]]:
+    halls = [hall for hall in entries["halls"] if not hall.get("closed")]
+    return {(hall["code"], line["letter"]) for hall in halls for line in hall.get("lines", ())}
+
+
 def _uses(editing: Editing, kind: Kind, after: Directory, in_use: InUse) -> Iterator[tuple[str, str]]:
     """Yield codes with what uses them. The last user of a code is named: the one that is hardest to change."""
     # an entry that has errors may lack fields

@@ -20,6 +20,7 @@ from contracts.actors import Actor
 from contracts.city import empty_directory
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.halls import store as tickets
 from services.cases.subscriptions import commands as subscriptions
 from tests.support.cases.city import Replica
 from tests.support.cases.workflow import Work
@@ -254,3 +255,19 @@ def test_lines_name_known_services_and_wait_for_the_end_of_an_upgrade(demo, monk
     assert (refusals("residence-permit"), refusals("nothing")) == ([], ["line-item"])
     monkeypatch.setattr("chassis.db.finished_releases.is_finished", lambda *_: False)
     assert refusals("residence-permit") == ["line-upgrade"]
+
+
+def test_a_line_with_bookings_cannot_end_until_they_are_cancelled(demo, cases_database):
+    line = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1}
+    hall, other = HALL | {"lines": [line]}, line | {"letter": "B"}
+    assert rules(change(demo, **CITY | {"halls": [HALL | {"lines": [line, other]}]})) == []
+    with cases_database.transaction() as session:
+        day = tickets.lock_day(session, "east", datetime.now(UTC).date()).day
+        booking = tickets.add(session, tickets.Ticket(hall="east", line="A", day=day, state="booked"))
+    endings = [{"halls": [hall | each]} for each in ({"lines": []}, {"lines": [other]}, {"closed": True})]
+    endings.append({"delete": {"halls": ["east"]}})
+    assert [rules(change(demo, **each)) for each in endings] == [[("east", "line-booked")]] * 4
+    assert rules(change(demo, halls=[HALL | {"lines": [line | {"bookable": 0}]}])) == []
+    with cases_database.transaction() as session:
+        tickets.change(session, booking, state="cancelled")
+    assert [rules(change(demo, dry_run=True, **each)) for each in endings] == [[]] * 4
