@@ -11,8 +11,8 @@ from contracts.events.base import Event
 class TicketChanged(Event):
     """There is news of somebody's booking in a hall.
 
-    If `change` is `booked`, `moved`, `cancelled`, `tomorrow` or `hall-closed`, `label` is the booked local time and
-    `place` the hall. If it is `near` or `called`, `label` is the ticket's number, and `place` the counter or `-`.
+    `change` is `booked`, `moved`, `cancelled`, `tomorrow`, `hall-closed`, `near` or `called`. `starts_at` is the booked
+    time in the hall's time zone. It, `queue_number` and `counter` are `-` if the ticket has none.
     """
 
     type = "ticket.changed"
@@ -24,8 +24,11 @@ class TicketChanged(Event):
     account: str
     item: str
     change: str
-    label: str
-    place: str
+    ticket: str
+    hall: str
+    starts_at: str
+    queue_number: str
+    counter: str
 
     @property
     def subject(self) -> str:

@@ -7,7 +7,6 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.db.database import Session
-from chassis.domain.working_days import day_of
 from chassis.util import clock
 from contracts import security
 from contracts.actors import Actor
@@ -40,8 +39,8 @@ from contracts.events import (
     TicketChanged,
     WorkShared,
 )
-from services.notify import companies, store
-from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS
+from services.notify import bookings, companies, store
+from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
 from services.notify.preferences.topics import (
@@ -158,8 +157,16 @@ def notify_of_ticket(session: Session, envelope: Envelope) -> None:
     key = envelope.id
     if event.change == "near":
         # somebody who is overtaken comes near again, but is told once
-        key = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{event.account} {event.label} {day_of(envelope.time)}"))
-    notice = store.Notice(key, text_key, event.account, envelope.time, event.label, event.item, event.place)
+        key = str(uuid.uuid5(uuid.NAMESPACE_OID, event.ticket))
+    ticket = TicketFacts(
+        id=event.ticket,
+        hall=event.hall,
+        starts_at=event.starts_at,
+        queue_number=event.queue_number,
+        counter=event.counter,
+    )
+    notice = store.Notice(key, text_key, event.account, envelope.time, item=event.item, ticket=ticket)
+    bookings.record_change(session, event, envelope.time)
     if text_key not in YOUR_TURN:
         companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
     elif clock.now() - envelope.time < TURN_LIFETIME:

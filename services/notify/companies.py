@@ -38,7 +38,7 @@ _LEAVE = text(
 )
 _HELD = text(
     """
-    SELECT CAST(event_id AS text) AS event_id, event, recipient, at, number, item, department, answer_by
+    SELECT CAST(event_id AS text) AS event_id, event, recipient, at, number, item, department, answer_by, ticket
     FROM messages AS own WHERE recipient = :company AND at > now() - make_interval(days => :days)
         AND NOT EXISTS (SELECT FROM messages WHERE event_id = own.event_id AND recipient <> :company)
     ORDER BY at, id

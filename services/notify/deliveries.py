@@ -94,12 +94,12 @@ _FALL_BACK = text(
             )
         )
     )
-    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, created_at)
+    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, ticket, created_at)
     SELECT gen_random_uuid(), event_id, event, coalesce((
             -- a letter about a company's case goes to the company, once for all members
             SELECT own.recipient FROM messages AS own WHERE own.event_id = given_up.event_id
                 AND starts_with(own.recipient, 'company:') AND next.channel = ANY (CAST(:by_hand AS text[]))
-        ), recipient), next.channel, number, item, department,
+        ), recipient), next.channel, number, item, department, ticket,
         now() + row_number() OVER (ORDER BY created_at, id) * interval '1 microsecond'
     FROM given_up
     CROSS JOIN LATERAL (

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import Final
+from typing import Final, TypedDict
 
 
 class Form(Enum):
@@ -104,3 +104,13 @@ BY_HAND: Final = tuple(name for name, channel in CHANNELS.items() if channel.is_
 NOTIFICATION_CHANNELS: Final = (*DEFAULT_CHANNELS, *EXTRA_CHANNELS)
 """The channels on which people get notifications about cases: the default ones and the extra ones. People get no
 notifications about a topic that they have switched off on all of these channels."""
+
+
+class TicketFacts(TypedDict):
+    """What a notification says of a booking or a call, as in `TicketChanged`."""
+
+    id: str
+    hall: str
+    starts_at: str
+    queue_number: str
+    counter: str

@@ -118,7 +118,13 @@ def _text(
     # if the message asked for something by a certain day, it keeps that day
     case_state = CaseState("", answer_by=row.answer_by, helpers=helpers)
     topic = Topic(
-        row.event, row.number, row.item, row.department, case_state, successor_names=names.get(row.number, {})
+        row.event,
+        row.number,
+        row.item,
+        row.department,
+        case_state,
+        successor_names=names.get(row.number, {}),
+        ticket=row.ticket,
     )
     return render(topic, locale, names.get(row.item, {}), base_url, contents)
 

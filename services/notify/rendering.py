@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, datetime
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final
@@ -15,7 +15,7 @@ from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.util import yaml_files
 from services.notify.city import current_site, department_name, hall_name
-from services.notify.domain import Form
+from services.notify.domain import Form, TicketFacts
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES, OF_TICKETS
 
@@ -120,7 +120,6 @@ class Topic:
 
     For a message to a department, `number` is the id of that message, and there is no item. If several cases were
     assigned to an officer, `number` is how many there are. For a withdrawn item, it is the code of its successor.
-    For a ticket, `number` and `department` are the `label` and the `place` of its event.
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
@@ -134,6 +133,7 @@ class Topic:
     case_state: CaseState | None = None
     is_without_sign_in: bool = False
     successor_names: ItemNames = field(default_factory=dict)
+    ticket: TicketFacts | None = None
 
     @property
     def successor(self) -> str | None:
@@ -178,7 +178,7 @@ class Topic:
     @property
     def is_of_case(self) -> bool:
         """Whether `number`, if there is one, is the number of a case."""
-        return not self.event.startswith("message.") and self.event not in (SHARED, *OF_TICKETS, ITEM_WITHDRAWN)
+        return not self.event.startswith("message.") and self.event not in (SHARED, ITEM_WITHDRAWN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -246,7 +246,7 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         "progress": _progress(topic, base_url),
     }
     if topic.event in OF_TICKETS:
-        variables["place"] = in_language(hall_name(topic.department), locale) or topic.department or ""
+        variables |= _ticket_fields(topic.ticket, locale)
     variables |= _rating_links(topic, base_url)
     source = own or shipped(topic.event, locale)
     subject, body = (_template(source[part]).render(variables) for part in ("subject", "body"))
@@ -319,6 +319,19 @@ def _facts(case_state: CaseState, locale: str) -> dict[str, Any]:
         "checked_by": _format_date(case_state.due_on if case_state.status == "submitted" else None, locale),
         "delivery": case_state.delivery,
         "valid_until": _format_date(case_state.valid_until, locale),
+    }
+
+
+def _ticket_fields(ticket: TicketFacts | None, locale: str) -> dict[str, str]:
+    if ticket is None:
+        return dict.fromkeys(("hall", "starts_at", "queue_number", "counter"), "-")
+    at = None if ticket["starts_at"] == "-" else datetime.fromisoformat(ticket["starts_at"])
+    return {
+        "hall": in_language(hall_name(ticket["hall"]), locale) or ticket["hall"],
+        # short, because WeChat shows only 20 characters of a subject
+        "starts_at": f"{format_short_date(at, locale)} {at:%H:%M}" if at else "-",
+        "queue_number": ticket["queue_number"],
+        "counter": ticket["counter"],
     }
 
 

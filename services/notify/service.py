@@ -18,6 +18,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from services.notify import (
     applicant_reached_reports,
+    bookings,
     commands,
     companies,
     delivery_receipts,
@@ -228,6 +229,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     @timer(interval=3600, ends_things=True)
     def prune_deliveries(self) -> None:
         delivery_tracking.prune(self.database, self.settings.delivery_days)
+        with self.database.transaction() as session:
+            bookings.prune(session)
 
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass, fields
 from datetime import date, datetime
@@ -24,14 +25,14 @@ from sqlalchemy import (
     tuple_,
     update,
 )
-from sqlalchemy.dialects.postgresql import ARRAY, UUID, insert
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID, insert
 
 from chassis.db.database import Session, at_end
 from chassis.db.prepared_statements import Prepared
 from chassis.util import request_context
 from contracts import security
 from services.notify import template_versions
-from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS
+from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS, TicketFacts
 from services.notify.preferences import digests
 from services.notify.preferences import store as preference_store
 from services.notify.preferences.topics import ACTION, IN_WORK_DIGEST, is_by_letter, topic_of
@@ -70,6 +71,7 @@ messages = Table(
     Column("wording", Text),  # the shipped template's version
     Column("answer_by", Date),  # the last day for the answer, if it asks for one
     Column("is_helped", Boolean, nullable=False),  # whether somebody has acted for the recipient
+    Column("ticket", JSONB),
 )
 
 deliveries = Table(
@@ -97,6 +99,7 @@ deliveries = Table(
     Column("printed_at", DateTime(timezone=True)),
     Column("unanswered", Integer, nullable=False),  # attempts after which nobody knew whether it was sent
     Column("correlation_id", Text),  # of the request that caused the message
+    Column("ticket", JSONB),
 )
 
 
@@ -115,6 +118,7 @@ class Notice:
     department: str | None = None
     answer_by: date | None = None
     is_helped: bool = False
+    ticket: TicketFacts | None = None
 
 
 def set_language(session: Session, subject: str, locale: str) -> None:
@@ -165,21 +169,22 @@ _ADD_NOTIFICATION = Prepared(
             AND (:is_urgent OR EXISTS (SELECT FROM wanted))
     ), message AS (
         INSERT INTO messages (
-            id, event_id, event, recipient, number, item, department, at, answer_by, is_helped, wording, text_version
+            id, event_id, event, recipient, number, item, department, at, answer_by, is_helped, wording, text_version,
+            ticket
         )
         SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event, :recipient, :number, :item, :department,
             CAST(:at AS timestamptz), CAST(:answer_by AS date), CAST(:is_helped AS boolean), :wording, (
                 SELECT version FROM message_texts AS own
                 WHERE own.event = :event AND own.channel IN ('inbox', '') AND own.published_at IS NOT NULL
                 ORDER BY own.channel DESC, own.published_at DESC, own.version DESC LIMIT 1
-            )
+            ), CAST(:ticket AS jsonb)
         FROM used WHERE channel = 'inbox'
         ON CONFLICT DO NOTHING
     )
-    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, correlation_id)
+    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, correlation_id, ticket)
     SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event,
         CASE WHEN channel = ANY (:by_hand) THEN :letters_to ELSE :recipient END, channel, :number, :item, :department,
-        :correlation_id
+        :correlation_id, CAST(:ticket AS jsonb)
     FROM used WHERE channel <> 'inbox'
     ON CONFLICT DO NOTHING
     RETURNING channel
@@ -204,6 +209,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str], 
     topic = topic_of(notice.event)
     about = {
         "topic": topic,
+        "ticket": json.dumps(notice.ticket) if notice.ticket else None,
         "is_urgent": topic == ACTION,
         "is_gathered": notice.event in IN_WORK_DIGEST,
         "listed": preference_store.LISTED_MAIL,

@@ -47,7 +47,7 @@ def move(tx: Transaction, booking: str, starts_at: str) -> None:
     if ticket.starts_at != moment:
         _require_free(tx, replace(ticket, day=day_of(moment), starts_at=moment))
         ticket = store.change(tx.session, ticket, day=day_of(moment), starts_at=moment)
-        notices.notify(tx, ticket, "moved")
+        notices.notify(tx.session, ticket, "moved")
         notices.plan_reminder(tx, ticket)
 
 
@@ -110,7 +110,7 @@ def _add(tx: Transaction, ticket: Ticket) -> str:
     store.lock_day(tx.session, ticket.hall, ticket.day)
     _require_free(tx, ticket)
     store.add(tx.session, ticket)
-    notices.notify(tx, ticket, "booked")
+    notices.notify(tx.session, ticket, "booked")
     notices.plan_reminder(tx, ticket)
     return ticket.id
 
@@ -159,7 +159,7 @@ def _unused_code(tx: Transaction) -> str:
 
 
 def _cancel(tx: Transaction, ticket: Ticket, change: str) -> None:
-    notices.notify(tx, store.change(tx.session, ticket, state="cancelled", ended_at=tx.now), change)
+    notices.notify(tx.session, store.change(tx.session, ticket, state="cancelled", ended_at=tx.now), change)
 
 
 def _set_closed(tx: Transaction, hall: str, day: date, *, closed: bool) -> None:

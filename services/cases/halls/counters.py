@@ -67,9 +67,9 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
     called = store.change(
         tx.session, first, state="called", counter=counter.number, calls=first.calls + 1, called_at=tx.now
     )
-    notices.notify(tx, called, "called")
+    notices.notify(tx.session, called, "called")
     if len(order) > notices.NEAR + 1:
-        notices.notify(tx, order[notices.NEAR + 1], "near")
+        notices.notify(tx.session, order[notices.NEAR + 1], "near")
     return _listed(called)
 
 

@@ -64,7 +64,7 @@ def report_ticket(
         values[_TIME_OF[state]] = getattr(ticket, _TIME_OF[state]) or tx.now
         ticket = store.change(tx.session, ticket, revision=revision, calls=ticket.calls + (state == "called"), **values)
         if state == "called":
-            notices.notify(tx, ticket, "called")
+            notices.notify(tx.session, ticket, "called")
     return tickets.view(tx, ticket)
 
 

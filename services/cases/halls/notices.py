@@ -7,6 +7,7 @@ from datetime import timedelta
 from typing import Final
 
 from chassis.db import job_scheduler
+from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import LOCAL, start_of
 from chassis.messaging import outbox
@@ -22,15 +23,21 @@ NEAR: Final = 3
 _NINE_ON_THE_DAY_BEFORE: Final = timedelta(days=-1, hours=9)
 
 
-def notify(tx: Transaction, ticket: Ticket, change: str) -> None:
+def notify(session: Session, ticket: Ticket, change: str) -> None:
     if not (ticket.account and ticket.item):
         return
-    if ticket.number is None and ticket.starts_at:
-        label, place = f"{ticket.starts_at.astimezone(LOCAL):%Y-%m-%d %H:%M}", ticket.hall
-    else:
-        label, place = ticket.number or "-", str(ticket.counter or "-")
-    event = TicketChanged(str(uuid.uuid4()), ticket.account, ticket.item, change, label, place)
-    outbox.add(tx.session, event, sequence=1, actor=SYSTEM)
+    event = TicketChanged(
+        notice=str(uuid.uuid4()),
+        account=ticket.account,
+        item=ticket.item,
+        change=change,
+        ticket=ticket.id,
+        hall=ticket.hall,
+        starts_at=ticket.starts_at.astimezone(LOCAL).isoformat() if ticket.starts_at else "-",
+        queue_number=ticket.number or "-",
+        counter=str(ticket.counter or "-"),
+    )
+    outbox.add(session, event, sequence=1, actor=SYSTEM)
 
 
 def plan_reminder(tx: Transaction, ticket: Ticket) -> None:
@@ -44,4 +51,4 @@ def remind(tx: Transaction, due: Due) -> None:
     if ticket is None or ticket.state != "booked" or ticket.day.isoformat() != due.data["day"]:
         return
     if ticket.starts_at and tx.now < ticket.starts_at:
-        notify(tx, ticket, "tomorrow")
+        notify(tx.session, ticket, "tomorrow")

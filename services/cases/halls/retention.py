@@ -10,7 +10,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import start_of
 from contracts.tickets import OwnTicket
-from services.cases.halls import store
+from services.cases.halls import notices, store
 from services.cases.halls.store import counters, tickets
 
 ANONYMIZE: Final = "hall-day-anonymize"
@@ -45,7 +45,7 @@ def merge_accounts(session: Session, previous: str, account: str) -> None:
     seen = set()
     for ticket in _lock_bookings(session, previous, account):
         if (ticket.hall, ticket.line) in seen:
-            store.change(session, ticket, state="cancelled")
+            notices.notify(session, store.change(session, ticket, state="cancelled", account=account), "cancelled")
         seen.add((ticket.hall, ticket.line))
     session.execute(tickets.update().filter_by(account=previous).values(account=account))
 

@@ -18,7 +18,7 @@ from pydantic import AfterValidator, Field
 from chassis.config.settings import ProcessSettings
 from services.notify.channels.base import Message, NobodyThere, Refused
 from services.notify.locales import LOCALES, closest
-from services.notify.preferences.topics import OF_ACCOUNTS
+from services.notify.preferences.topics import OF_ACCOUNTS, PLEASE_COME
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, format_short_date
 
 _MAINLAND = "+86"
@@ -26,6 +26,9 @@ _PREFIXES = {CODE: "", NOTICE: "notice_", RECOVERY: "recovery_", TAKEN: "taken_"
 """For each kind of message, the part of a setting's name that says so: `notice_` in `sms_notice_templates`. Kinds that
 are not listed here are notifications, with `news_` or `answer_`."""
 _NOTIFICATION, _ANSWER = "news_", "answer_"
+_NEED_OWN_TEMPLATE = (*OF_ACCOUNTS, *PLEASE_COME, "ticket.cancelled")
+"""The template for notifications speaks of an application. It is still used when a hall closes, because its request to
+sign in may save somebody the trip."""
 
 _PAIR = re.compile(r"[A-Za-z-]+\s*=\s*\S+")
 
@@ -71,8 +74,7 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
     """
     if not is_abroad(message) and (own := message.approved.get(provider)):
         return Approved(own, message.values)
-    if message.template in OF_ACCOUNTS:
-        # the template for notifications speaks of an application
+    if message.template in _NEED_OWN_TEMPLATE:
         return None
     where = "abroad_" if is_abroad(message) else ""
     kind = _PREFIXES.get(message.template, _NOTIFICATION)
@@ -90,9 +92,9 @@ def no_template(message: Message) -> Refused:
 
     Two templates are optional: for numbers that have an account already, and for requests to act for somebody. Without
     them, such messages are left out, and this does not count as a failure. The same holds for a notification about an
-    account, which has a template only if an operator has named one.
+    account or a booking, which has a template only if an operator has named one.
     """
-    return (NobodyThere if message.template in (TAKEN, REQUEST, *OF_ACCOUNTS) else Refused)("NotConfigured")
+    return (NobodyThere if message.template in (TAKEN, REQUEST, *_NEED_OWN_TEMPLATE) else Refused)("NotConfigured")
 
 
 def by_language(value: str) -> dict[str, str]:

@@ -13,8 +13,9 @@ from typing import Any, Final
 from jinja2 import TemplateSyntaxError, meta, nodes
 
 from contracts.errors import Fault, InvalidInput
+from services.notify.domain import TicketFacts
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import APPOINTMENT_NEAR, ITEM_WITHDRAWN, OF_APPOINTMENTS
+from services.notify.preferences.topics import APPOINTMENT_NEAR, ITEM_WITHDRAWN, OF_APPOINTMENTS, YOUR_TURN
 from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
@@ -43,6 +44,9 @@ EXAMPLE: Final = CaseState(
 """An invented state of a case. It is used to preview a text without a real case."""
 
 EXAMPLE_NUMBER: Final = "202701010000018"
+EXAMPLE_TICKET: Final = TicketFacts(
+    id="-", hall="-", starts_at="2027-01-04T09:00:00+08:00", queue_number="A001", counter="3"
+)
 EXAMPLE_NAMES: Final = {"zh-Hans": "居住证申领", "zh-Hant": "居住證申領", "en": "Residence permit"}
 
 _ALLOWED: Final = (
@@ -57,8 +61,10 @@ def fields_of(event: str) -> tuple[str, ...]:
         return OF_AN_ACCOUNT
     if event.startswith("rectification.escalated"):
         return OF_AN_OVERDUE_RATING
+    if event in YOUR_TURN:
+        return (*OF_A_DRAFT, "hall", "queue_number", "counter")
     if event.startswith("ticket."):
-        return (*OF_A_DRAFT, "number", "place")
+        return (*OF_A_DRAFT, "hall", "starts_at")
     if event == ITEM_WITHDRAWN:
         return (*OF_A_DRAFT, "successor")
     if event.startswith(("draft.", "work.item-")) or event == APPLY_NOW:

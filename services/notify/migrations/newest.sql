@@ -12,6 +12,12 @@ CREATE TABLE alembic_version (
     version_num character varying(32) NOT NULL
 );
 
+CREATE TABLE bookings (
+    ticket text NOT NULL,
+    starts_at timestamp with time zone,
+    changed_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE bulletin_files (
     id uuid NOT NULL,
     bulletin uuid NOT NULL,
@@ -111,6 +117,7 @@ CREATE TABLE deliveries (
     printed_at timestamp with time zone,
     unanswered integer DEFAULT 0 NOT NULL,
     correlation_id text,
+    ticket jsonb,
     CONSTRAINT deliveries_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'printed'::text, 'sent'::text, 'delivered'::text, 'failed'::text])))
 );
 
@@ -167,7 +174,8 @@ CREATE TABLE messages (
     wording text,
     answer_by date,
     is_helped boolean DEFAULT false NOT NULL,
-    reach text
+    reach text,
+    ticket jsonb
 );
 
 CREATE TABLE news_channels (
@@ -241,10 +249,13 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0032');
+INSERT INTO alembic_version VALUES ('0033');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
+
+ALTER TABLE ONLY bookings
+    ADD CONSTRAINT bookings_pkey PRIMARY KEY (ticket);
 
 ALTER TABLE ONLY bulletin_files
     ADD CONSTRAINT bulletin_files_pkey PRIMARY KEY (id);

@@ -110,6 +110,9 @@ YOUR_TURN: Final = ("ticket.near", "ticket.called")
 """The texts for somebody who waits in a hall. They go by push and WeChat only, and expire after `TURN_LIFETIME`."""
 TURN_LIFETIME: Final = timedelta(minutes=5)
 
+PLEASE_COME: Final = ("ticket.booked", "ticket.moved", "ticket.tomorrow")
+"""The texts that are only true while their time is booked."""
+
 OF_TICKETS: Final = {
     **dict.fromkeys(("ticket.booked", "ticket.moved", "ticket.cancelled"), PROGRESS),
     **dict.fromkeys(("ticket.tomorrow", "ticket.hall-closed", *YOUR_TURN), ACTION),
@@ -320,7 +323,6 @@ SUPERSEDED_BY: Mapping[str, tuple[str, ...]] = {
         "reminder.result-waiting": _REVOKED,
         "reminder.certificate-ending": _REVOKED,
         STEP_DUE: (),
-        "ticket.tomorrow": ("ticket.cancelled", "ticket.hall-closed"),
     }.items()
 }
 """Maps some events to the later events of the same case that supersede their notifications. The state of the case does

@@ -25,7 +25,7 @@ from services.notify.channels.base import Desk, Message, NobodyThere, Refused
 from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.store import Text as OwnText
-from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER
+from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER, EXAMPLE_TICKET
 from services.notify.domain import CHANNELS, LETTER, SMS, Form
 from services.notify.escalation_rendering import render_work
 from services.notify.locales import DEFAULT_LOCALE
@@ -235,7 +235,7 @@ class Notifications:
         return found or {}
 
     async def _topic(self, claim: Claim) -> Topic:
-        topic = Topic(claim.event, claim.number, claim.item, claim.department)
+        topic = Topic(claim.event, claim.number, claim.item, claim.department, ticket=claim.ticket)
         if topic.successor:
             topic = replace(topic, successor_names=await self._names.get(topic.successor) or {})
         case_state = None
@@ -273,7 +273,14 @@ class TemplateTests(Notifications):
         """Return the case that a test message is about: the one that the operator has named, whatever its status, or an
         invented one."""
         case_state = await self._case_states.get(claim.number) if claim.number else None
-        return Topic(claim.event, claim.number or EXAMPLE_NUMBER, claim.item or "-", "-", case_state or EXAMPLE)
+        return Topic(
+            claim.event,
+            claim.number or EXAMPLE_NUMBER,
+            claim.item or "-",
+            "-",
+            case_state or EXAMPLE,
+            ticket=EXAMPLE_TICKET,
+        )
 
     def _known_names(self, found: ItemNames | None) -> ItemNames:
         return found or EXAMPLE_NAMES

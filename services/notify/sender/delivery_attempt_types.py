@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.notify.deliveries import DeliveryType
+from services.notify.domain import TicketFacts
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,6 +18,7 @@ class Listed:
     number: str | None
     item: str | None
     department: str | None
+    ticket: TicketFacts | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +31,7 @@ class Claim:
     - `quiet`: the recipient's quiet hours.
     - `zone`: the time zone that the recipient has chosen.
     - `happened_at`: the time of the event.
-    - `is_over`: a later notification of the same case has superseded this one.
+    - `is_over`: a later notification of the same case has superseded this one, or its booking has changed.
     - `waits_until`: set if an earlier notification of the same case waits for the morning.
     - `token`: switches off the topic, if the recipient may do so.
     - `listed`: the notifications in a digest.
@@ -65,6 +67,7 @@ class Claim:
     unanswered: int = 0
     correlation_id: str | None = None
     codes_ahead: Sequence[str] = ()
+    ticket: TicketFacts | None = None
 
     @property
     def delivery_type(self) -> DeliveryType:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from services.notify.bookings import is_outdated
 from services.notify.deliveries import has_left_digest
 from services.notify.domain import MAIL
 from services.notify.preferences.store import tokens_of
@@ -19,9 +20,9 @@ from services.notify.sender.delivery_attempt_types import Claim, Listed
 # a digest that an operator sends again leaves out the notifications that have gone on another channel since
 _LISTED = text(
     f"""
-    SELECT CAST(digest.id AS text) AS digest, listed.event, listed.number, listed.item, listed.department
+    SELECT CAST(digest.id AS text) AS digest, listed.event, listed.number, listed.item, listed.department, listed.ticket
     FROM deliveries AS digest JOIN deliveries AS listed ON listed.listed_in = digest.event_id
-    WHERE digest.id = ANY (CAST(:digests AS uuid[]))
+    WHERE digest.id = ANY (CAST(:digests AS uuid[])) AND NOT {is_outdated("listed")}
       AND NOT (digest.event = '{DIGEST}' AND listed.status = 'failed' AND {has_left_digest("listed")})
     ORDER BY listed.created_at, listed.id
     """  # noqa: S608 - no value is in it
@@ -54,5 +55,5 @@ def _find_listed(session: Session, digests: Sequence[str]) -> Mapping[str, Seque
     found: dict[str, list[Listed]] = defaultdict(list)
     if digests:
         for row in session.execute(_LISTED, {"digests": list(digests)}):
-            found[row.digest].append(Listed(row.event, row.number, row.item, row.department))
+            found[row.digest].append(Listed(row.event, row.number, row.item, row.department, row.ticket))
     return found

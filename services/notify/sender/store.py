@@ -9,9 +9,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from services.notify.bookings import is_outdated
 from services.notify.deliveries import is_superseded, settle_listed
 from services.notify.domain import SMS
-from services.notify.preferences.topics import DIGESTS, SUPERSEDED_BY
+from services.notify.preferences.topics import DIGESTS, PLEASE_COME, SUPERSEDED_BY
 from services.notify.rendering import CODE
 from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.enrichment import enrich
@@ -50,7 +51,7 @@ _CLAIM = Prepared(
     FROM due LEFT JOIN preferences AS p ON p.subject = due.recipient WHERE d.id = due.id
     RETURNING CAST(d.id AS text) AS id, d.event, d.recipient, d.channel, d.number, d.item, d.attempts, d.created_at,
         d.department, d.text_version, d.locked_until, d.reference, due.is_unclear, d.unanswered,
-        d.correlation_id,
+        d.correlation_id, d.ticket,
         p.locale, p.quiet_hours || jsonb_build_object('zone', p.time_zone) AS quiet, p.time_zone AS zone,
         (
             SELECT m.at FROM messages AS m
@@ -66,7 +67,10 @@ _CLAIM = Prepared(
 )
 
 _OVER = text(
-    f"SELECT CAST(id AS text) FROM deliveries WHERE id = ANY (CAST(:ids AS uuid[])) AND {is_superseded('deliveries')}"  # noqa: S608 - no value is in it
+    f"""
+    SELECT CAST(id AS text) FROM deliveries
+    WHERE id = ANY (CAST(:ids AS uuid[])) AND ({is_superseded("deliveries")} OR {is_outdated("deliveries")})
+    """  # noqa: S608 - no value is in it
 )
 
 # a code that waits for its text or for a provider would gain nothing if other messages waited for it
@@ -157,7 +161,7 @@ def claim(session: Session, slots: Mapping[str, int], lease_seconds: int) -> lis
     """
     values = {"words": list(slots), "places": list(slots.values()), "lease": lease_seconds}
     found = _CLAIM.execute(session, values).mappings().all()
-    passing = [row["id"] for row in found if row["event"] in SUPERSEDED_BY]
+    passing = [row["id"] for row in found if row["event"] in SUPERSEDED_BY or row["event"] in PLEASE_COME]
     over = session.execute(_OVER, {"ids": passing}).scalars().all() if passing else ()
     claims = enrich(session, [Claim(**row, is_over=row["id"] in over) for row in found])
     return sorted(_with_codes_ahead(session, claims), key=lambda claimed: claimed.created_at)

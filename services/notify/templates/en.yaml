@@ -343,51 +343,51 @@ events:
       Open the case to see which part it is, and what your department can do.
 
   ticket.booked:
-    subject: "Your time is booked: {{ item }}"
+    subject: "Booked {{ starts_at }}: {{ item }}"
     body: |
-      Please come to {{ place }} at {{ number }} for "{{ item }}".
+      Please come to {{ hall }} on {{ starts_at }} for "{{ item }}".
 
       "My bookings" lists what to bring. You can also move or cancel the booking there.
 
   ticket.moved:
-    subject: "Your booking was moved: {{ item }}"
+    subject: "Now at {{ starts_at }}, your booking was moved: {{ item }}"
     body: |
-      Please come to {{ place }} at {{ number }} for "{{ item }}".
+      Please come to {{ hall }} on {{ starts_at }} for "{{ item }}".
 
       "My bookings" lists what to bring. You can also move or cancel the booking there.
 
   ticket.tomorrow:
-    subject: "A reminder of your booking: {{ item }}"
+    subject: "Come on {{ starts_at }}, as booked: {{ item }}"
     body: |
-      Please come to {{ place }} at {{ number }} for "{{ item }}".
+      Please come to {{ hall }} on {{ starts_at }} for "{{ item }}".
 
       "My bookings" lists what to bring. You can also move or cancel the booking there.
 
   ticket.cancelled:
-    subject: "Your booking is cancelled: {{ item }}"
+    subject: "Booking cancelled for {{ starts_at }}: {{ item }}"
     body: |
-      Your booking for "{{ item }}" at {{ place }} at {{ number }} is cancelled.
+      Your booking for "{{ item }}" at {{ hall }} on {{ starts_at }} is cancelled.
 
       You can book again, or take a number in the hall.
 
   ticket.hall-closed:
-    subject: "The hall is closed, please choose another time: {{ item }}"
+    subject: "The hall is closed on {{ starts_at }}, please book another time: {{ item }}"
     body: |
-      We are sorry: {{ place }} is closed that day, so your booking for "{{ item }}" at {{ number }} is cancelled.
+      We are sorry: {{ hall }} is closed that day, so your booking for "{{ item }}" on {{ starts_at }} is cancelled.
 
       Please choose another time in "My bookings".
 
   ticket.near:
-    subject: "It is nearly your turn: {{ item }}"
+    subject: "{{ queue_number }}, your turn soon: {{ item }}"
     body: |
-      Your number for "{{ item }}" is {{ number }}.
+      Your number for "{{ item }}" is {{ queue_number }}.
 
       Please go to the waiting area and watch the board.
 
   ticket.called:
-    subject: "It is your turn at counter {{ place }}: {{ item }}"
+    subject: "{{ queue_number }} to counter {{ counter }}: {{ item }}"
     body: |
-      {{ number }}, please go to counter {{ place }} for "{{ item }}".
+      {{ queue_number }}, please go to counter {{ counter }} for "{{ item }}".
 
       Please have your ID card ready.
 

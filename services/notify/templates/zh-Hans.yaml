@@ -338,51 +338,51 @@ events:
       请打开办件，查看是哪一事项，以及部门可以怎样处理。
 
   ticket.booked:
-    subject: "预约成功：{{ item }}"
+    subject: "已预约{{ starts_at }}：{{ item }}"
     body: |
-      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+      请于 {{ starts_at }} 到{{ hall }}办理“{{ item }}”。
 
       请在“我的预约”中查看要带的材料，也可以改期或取消。
 
   ticket.moved:
-    subject: "预约已改期：{{ item }}"
+    subject: "预约已改到{{ starts_at }}：{{ item }}"
     body: |
-      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+      请于 {{ starts_at }} 到{{ hall }}办理“{{ item }}”。
 
       请在“我的预约”中查看要带的材料，也可以改期或取消。
 
   ticket.tomorrow:
-    subject: "预约提醒：{{ item }}"
+    subject: "预约提醒，{{ starts_at }}：{{ item }}"
     body: |
-      请于 {{ number }} 到{{ place }}办理“{{ item }}”。
+      请于 {{ starts_at }} 到{{ hall }}办理“{{ item }}”。
 
       请在“我的预约”中查看要带的材料，也可以改期或取消。
 
   ticket.cancelled:
-    subject: "预约已取消：{{ item }}"
+    subject: "已取消{{ starts_at }}的预约：{{ item }}"
     body: |
-      您 {{ number }} 在{{ place }}办理“{{ item }}”的预约已取消。
+      您 {{ starts_at }} 在{{ hall }}办理“{{ item }}”的预约已取消。
 
       您可以重新预约，也可以直接到大厅取号。
 
   ticket.hall-closed:
-    subject: "大厅临时关闭，请另选时间：{{ item }}"
+    subject: "大厅关闭，已取消{{ starts_at }}的预约，请另选时间：{{ item }}"
     body: |
-      很抱歉，{{ place }}当天临时关闭，您 {{ number }} 办理“{{ item }}”的预约已取消。
+      很抱歉，{{ hall }}当天临时关闭，您 {{ starts_at }} 办理“{{ item }}”的预约已取消。
 
       请在“我的预约”中另选时间。
 
   ticket.near:
-    subject: "快轮到您了：{{ item }}"
+    subject: "{{ queue_number }}，快轮到您了：{{ item }}"
     body: |
-      您办理“{{ item }}”的号码是 {{ number }}。
+      您办理“{{ item }}”的号码是 {{ queue_number }}。
 
       请回到等候区，留意叫号。
 
   ticket.called:
-    subject: "轮到您了，请到 {{ place }} 号窗口：{{ item }}"
+    subject: "请 {{ queue_number }} 到 {{ counter }} 号窗口：{{ item }}"
     body: |
-      请 {{ number }} 到 {{ place }} 号窗口办理“{{ item }}”。
+      请 {{ queue_number }} 到 {{ counter }} 号窗口办理“{{ item }}”。
 
       请准备好证件。
 

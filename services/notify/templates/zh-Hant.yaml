@@ -338,51 +338,51 @@ events:
       請打開辦件，查看是哪一事項，以及部門可以怎樣處理。
 
   ticket.booked:
-    subject: "預約成功：{{ item }}"
+    subject: "已預約{{ starts_at }}：{{ item }}"
     body: |
-      請於 {{ number }} 到{{ place }}辦理「{{ item }}」。
+      請於 {{ starts_at }} 到{{ hall }}辦理「{{ item }}」。
 
       請在「我的預約」中查看要帶的材料，也可以改期或取消。
 
   ticket.moved:
-    subject: "預約已改期：{{ item }}"
+    subject: "預約已改到{{ starts_at }}：{{ item }}"
     body: |
-      請於 {{ number }} 到{{ place }}辦理「{{ item }}」。
+      請於 {{ starts_at }} 到{{ hall }}辦理「{{ item }}」。
 
       請在「我的預約」中查看要帶的材料，也可以改期或取消。
 
   ticket.tomorrow:
-    subject: "預約提醒：{{ item }}"
+    subject: "預約提醒，{{ starts_at }}：{{ item }}"
     body: |
-      請於 {{ number }} 到{{ place }}辦理「{{ item }}」。
+      請於 {{ starts_at }} 到{{ hall }}辦理「{{ item }}」。
 
       請在「我的預約」中查看要帶的材料，也可以改期或取消。
 
   ticket.cancelled:
-    subject: "預約已取消：{{ item }}"
+    subject: "已取消{{ starts_at }}的預約：{{ item }}"
     body: |
-      您 {{ number }} 在{{ place }}辦理「{{ item }}」的預約已取消。
+      您 {{ starts_at }} 在{{ hall }}辦理「{{ item }}」的預約已取消。
 
       您可以重新預約，也可以直接到大廳取號。
 
   ticket.hall-closed:
-    subject: "大廳臨時關閉，請另選時間：{{ item }}"
+    subject: "大廳關閉，已取消{{ starts_at }}的預約，請另選時間：{{ item }}"
     body: |
-      很抱歉，{{ place }}當天臨時關閉，您 {{ number }} 辦理「{{ item }}」的預約已取消。
+      很抱歉，{{ hall }}當天臨時關閉，您 {{ starts_at }} 辦理「{{ item }}」的預約已取消。
 
       請在「我的預約」中另選時間。
 
   ticket.near:
-    subject: "快輪到您了：{{ item }}"
+    subject: "{{ queue_number }}，快輪到您了：{{ item }}"
     body: |
-      您辦理「{{ item }}」的號碼是 {{ number }}。
+      您辦理「{{ item }}」的號碼是 {{ queue_number }}。
 
       請回到等候區，留意叫號。
 
   ticket.called:
-    subject: "輪到您了，請到 {{ place }} 號窗口：{{ item }}"
+    subject: "請 {{ queue_number }} 到 {{ counter }} 號窗口：{{ item }}"
     body: |
-      請 {{ number }} 到 {{ place }} 號窗口辦理「{{ item }}」。
+      請 {{ queue_number }} 到 {{ counter }} 號窗口辦理「{{ item }}」。
 
       請準備好證件。
 

@@ -17,7 +17,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermit
 from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import load_draft
-from services.cases.halls import arrivals, booking_queries, booking_times, bookings, counters, lines, notices
+from services.cases.halls import arrivals, booking_queries, booking_times, bookings, counters, lines, notices, retention
 from tests.support.cases.transactions import opened, transaction
 
 ITEM, DAY = "residence-permit", "2026-03-04"
@@ -167,3 +167,24 @@ def test_in_an_unannounced_year_only_a_line_that_ignores_holidays_is_booked():
     periods = [{"days": days, "times": [["09:00", "09:10"]]} for days in ([1, 2, 3, 4, 5, 6, 7], "holidays")]
     for own, slots in ((periods, [VISIT]), (periods[:1], [])):
         assert lines.slots(LINE | {"opening": {"periods": own}}, VISIT.date(), Unannounced()) == slots
+
+
+def test_whoever_has_three_people_ahead_after_a_call_is_told(city):
+    people = [person() for _ in range(6)]
+    for minute, (each, at) in enumerate(zip(people, city.times()[6:], strict=False)):
+        city.book(each, at)
+        city.do(CLERK, arrivals.check_in_person, [each.subject], now=VISIT + timedelta(minutes=minute))
+    now, ticket = VISIT + timedelta(minutes=10), None
+    city.do(CLERK, counters.choose_counter, 1, ["A"], now=now)
+    for told in (people[4:5], people[4:], people[4:]):
+        ticket = city.do(CLERK, counters.call_next, ticket, now=now)["id"]
+        assert city.told("near") == sorted(each.subject for each in told)
+
+
+def test_the_remaining_account_hears_of_a_booking_that_a_merge_cancels(city):
+    kept, merged = person(), person()
+    city.book(kept)
+    city.book(merged, TEN)
+    with city.database.transaction() as session:
+        retention.merge_accounts(session, merged.subject, kept.subject)
+    assert city.told("cancelled") == [kept.subject]

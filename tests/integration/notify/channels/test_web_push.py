@@ -17,6 +17,7 @@ from chassis.webhooks.ssrf_guard import parse_networks
 from services.notify import store
 from services.notify.channels.web_push import Push
 from services.notify.channels.web_push_request import public_key_of
+from services.notify.commands import notify_of_ticket
 from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.delivery_tracking import Filters, find
@@ -25,6 +26,7 @@ from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.provider_failover import MAX_INTERRUPTED
+from tests.support.factories.tickets import ticket_changed
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.push_service import Browser, PushService, encoded, new_browser
 from tests.support.fakes.webhook_endpoint import StubResponse
@@ -226,3 +228,13 @@ def _rows(harness: PushHarness) -> Any:
 def _column(harness: PushHarness, query: str) -> list[Any]:
     with harness.database.transaction() as session:
         return list(session.execute(text(query)).scalars())
+
+
+def test_a_push_service_keeps_a_call_only_for_the_rest_of_its_five_minutes(post):
+    post.give("wang", "phone")
+    with post.database.transaction() as session:
+        notify_of_ticket(session, ticket_changed("called", minutes_ago=1))
+    post.send_due()
+    (request,) = post.service.requests
+    assert 0 < int(request.headers["ttl"]) <= 240
+    assert request.headers["urgency"] == "high"
