@@ -1,5 +1,4 @@
-"""Compares a form with what the applicant's account has confirmed. Differences are shown to the officer; none is
-refused.
+"""Compares a form with what the applicant's account has confirmed. Differences are shown to the officer.
 
 This module uses no clock and no database.
 """

@@ -1,5 +1,5 @@
 """Saves which answers of a form differ from what the applicant's account has confirmed. It saves only names of
-fields."""
+fields. A company that states another name or credit code is refused."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from chassis.util.chinese_scripts import to_simplified
-from services.cases.catalogue.applicant_facts import MARK
+from contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, MARK
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.joint_parts import store as joint_store
@@ -20,6 +21,7 @@ from services.cases.workflow.case import Case
 
 def save_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     if found := _differing(tx, item, answers):
+        _require_own_company(item, found)
         store.save_differing(tx.session, number, item.code, found)
 
 
@@ -30,6 +32,7 @@ def save_joint_mismatches(tx: Transaction, number: str, item: ServiceItem, answe
     where the joint form asks about the mother.
     """
     found = _differing(tx, item, answers)
+    _require_own_company(item, found)
     for part in asked_of(item.parts, answers) if found else ():
         if fields := [field for field, source in part.fields.items() if source in found]:
             store.save_differing(tx.session, number, part.item, fields)
@@ -48,6 +51,7 @@ def update_mismatches(
     if joint is not None:
         asked = _asked_of_applicant(tx, joint, item.code)
         found = [field for field in found if field in asked]
+    _require_own_company(item, found)
     store.save_differing(tx.session, joint or number, item.code, found)
 
 
@@ -59,6 +63,13 @@ def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: M
 
 def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:
     return find_differing(item.description["form"], answers, tx.account or {}, to_simplified)
+
+
+def _require_own_company(item: ServiceItem, differing: Collection[str]) -> None:
+    """The result states these answers, and `/verify` shows the name as its holder's."""
+    fields = item.description["form"]["properties"]
+    if wrong := [name for name in differing if fields[name][MARK] in (COMPANY_NAME, CREDIT_CODE)]:
+        raise InvalidInput([Fault(pointer=f"/form/{name}", rule="ownCompany", value=True) for name in wrong])
 
 
 def _asked_of_applicant(tx: Transaction, joint: str, code: str) -> Collection[str]:
