@@ -20,6 +20,7 @@ import httpx2
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.auth.channels import VISIT_CHANNEL
+from services.identity.companies.domain import TOKEN_TYPE as MEMBERSHIP
 from services.identity.demo import PARTICULARS
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE
 
@@ -132,15 +133,33 @@ def _agent(base: str, principal: Caller, person: Caller) -> Caller:
     person.api.post(f"/api/v1/mandates/{mandate}/accept").raise_for_status()
     browser = _signed_in(base, username, "/cases")
     browser.post(f"/account/mandates/{mandate}/act")
+    return Caller("agent", _delegated(base, username, browser, mandate, MANDATE), browser)
+
+
+@contextmanager
+def member(base: str, username: str, membership: str | None = None) -> Iterator[Caller]:
+    """Sign somebody in anew, who acts for the company of the `membership`, or else as themselves."""
+    with closing(_signed_in(base, username, "/cases")) as browser:
+        if membership:
+            assert browser.post(f"/account/companies/{membership}/act").has_redirect_location
+            api = _delegated(base, username, browser, membership, MEMBERSHIP)
+        else:
+            api = _bearer(base, _token_of(base, APP, username, browser))
+        browser.cookies.jar.set_policy(_FrozenCookies())
+        with api:
+            yield Caller(username, api, browser)
+
+
+def _delegated(base: str, username: str, browser: httpx2.Client, token: str, token_type: str) -> httpx2.Client:
     params = {
         "grant_type": TOKEN_EXCHANGE,
-        "subject_token": mandate,
-        "subject_token_type": MANDATE,
+        "subject_token": token,
+        "subject_token_type": token_type,
         "actor_token": _token_of(base, Client("web", f"{base}/callback", SECRET), username, browser),
         "actor_token_type": ACCESS_TOKEN,
         "scope": "cases",
     }
-    return Caller("agent", _bearer(base, _token(base, "web", params)), browser)
+    return _bearer(base, _token(base, "web", params))
 
 
 def _counter(base: str) -> Caller:

@@ -32,6 +32,8 @@ REGISTERED, IN_REGISTER = "birth-registration", "birth-certificate"
 class PersonalObjects:
     """Makes objects that belong to the person `owner`. `officer` does the work of the department on them."""
 
+    item, document_code = ITEM, DOCUMENT
+
     def __init__(self, owner: Caller, officer: Caller, id_number: str, run_nightly_job: Callable[[], None]) -> None:
         self._owner, self._officer, self._id_number = owner, officer, id_number
         self._run_nightly_job = run_nightly_job
@@ -39,13 +41,13 @@ class PersonalObjects:
         self._asked_for: list[str] = []
 
     def case(self) -> Parameters:
-        return {"number": self._file(), "document": DOCUMENT, "sequence": "1", "step": "accept"}
+        return {"number": self._file(), "document": self.document_code, "sequence": "1", "step": "accept"}
 
     def case_to_correct(self) -> Parameters:
         number = self._file()
-        missing = [{"document": DOCUMENT}]
+        missing = [{"document": self.document_code}]
         self._work(f"cases/{number}", action="request_correction", note="It is blurred.", missing=missing)
-        return {"number": number, "document": DOCUMENT}
+        return {"number": number, "document": self.document_code}
 
     def rated_case(self) -> Parameters:
         """Make a case with a bad rating under the person's name, and the rectification of this rating."""
@@ -92,15 +94,15 @@ class PersonalObjects:
         return {"number": str(filed["number"]), "part": joint_case_story.CARD, "document": joint_case_story.CARDS}
 
     def draft(self) -> Parameters:
-        return {"draft": self._begin(ITEM), "document": DOCUMENT, "group": "1"}
+        return {"draft": self._begin(self.item), "document": self.document_code, "group": "1"}
 
     def document(self) -> Parameters:
         """Make the document of a case. People who work on the case may read it."""
-        return {"file": self._upload(f"cases/{self._file()}/documents?document={DOCUMENT}"), "sheet": "1"}
+        return {"file": self._upload(f"cases/{self._file()}/documents?document={self.document_code}"), "sheet": "1"}
 
     def document_of_draft(self) -> Parameters:
         draft = self.draft()["draft"]
-        return {"file": self._upload(f"drafts/{draft}/documents?document={DOCUMENT}"), "draft": draft}
+        return {"file": self._upload(f"drafts/{draft}/documents?document={self.document_code}"), "draft": draft}
 
     def draft_with_register(self) -> Parameters:
         """Make a draft whose form can be filled in by a register of births."""
@@ -108,7 +110,7 @@ class PersonalObjects:
 
     def upload(self) -> Parameters:
         """Begin an upload of which no byte has arrived."""
-        fields = {"filename": "scan.png", "document": DOCUMENT, "draft": self.draft()["draft"]}
+        fields = {"filename": "scan.png", "document": self.document_code, "draft": self.draft()["draft"]}
         metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in fields.items())
         headers = {"Tus-Resumable": "1.0.0", "Upload-Length": "1000", "Upload-Metadata": metadata}
         begun = self._owner.api.post("/api/v1/uploads", headers=headers).raise_for_status()

@@ -15,6 +15,7 @@
 # Callers are in `callers.py`. `system` is a department's own case system. It has none of the cases here, but is told first that an
 # official is missing. `other` is another department, `elsewhere` another region. `by-stranger` uses a program that has registered
 # itself: a citizen may do there what `citizen` may, so no row names them, and staff may do nothing of their work.
+# The rights of a company's members follow from those of `agent`: see `company.py`.
 groups:
   applicant: citizen agent counter
   clerks: clerk clerk-elsewhere

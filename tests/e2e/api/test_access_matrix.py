@@ -24,6 +24,7 @@ from tests.access_matrix import callers
 from tests.access_matrix.booking_objects import BookingObjects
 from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
 from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
+from tests.access_matrix.company import company, company_rows
 from tests.access_matrix.department_objects import OfficeObjects
 from tests.access_matrix.membership_objects import MembershipObjects
 from tests.access_matrix.objects import Objects
@@ -136,3 +137,15 @@ def test_staff_have_only_a_citizens_rights_on_their_own_objects(
         tried = [each for row in known for each in calls.try_as_everybody(row)]
     assert len(tried) > 100
     assert [str(each) for each in tried if not each.is_as_expected] == []
+
+
+@pytest.mark.parametrize("prefix", [pytest.param("/api/", id="API"), long("/", id="pages, too")])
+def test_only_a_handler_of_the_service_reaches_a_companys_objects(
+    issuer: str, everybody: Mapping[str, Caller], addresses: MethodsByPath, prefix: str
+) -> None:
+    table = [row for row in company_rows() if row.path.startswith(prefix)]
+    with company(issuer, everybody) as (members, objects), ThreadPoolExecutor(CONCURRENCY) as pool:
+        calls = Calls(members, objects, addresses, compared=("ex-member",))
+        tried = [each for of_row in pool.map(calls.try_as_everybody, table) for each in of_row]
+    assert len(tried) > 100
+    assert [str(each) for each in tried if not (each.is_as_expected and each.hides_existence)] == []
