@@ -9,6 +9,7 @@ from gateway.pages.item_editor import conditions
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 
 STANDARD_ANSWERS: Final = ("full_name", "id_document", "id_number")
+COMPANY_ANSWERS: Final = ("company_name", "credit_code", "company_address", "representative")
 
 
 def field(e: Editing, key: str, kind: Kind = "text", at: Path = (), **parts: Any) -> Field:
@@ -56,6 +57,15 @@ def sections_of_answers(e: Editing) -> dict[str, str]:
         for code, question in conditions.questions_at(e, ("asks", title)).items()
         for end in (("_from", "_to") if conditions.kind_of(question) in ("period", "time-period") else ("",))
     }
+
+
+def holder_answers(e: Editing) -> list[str]:
+    """Return the answers that the compiler lets a result state if the source names none."""
+    if (facts := e.get(("applicant",), ())) is False:
+        return []
+    company = [code for code in COMPANY_ANSWERS if code in facts]
+    is_company_alone = "company_name" in company and e.get(("audience",)) == "organisation"
+    return company if is_company_alone else [*company, *STANDARD_ANSWERS]
 
 
 def answers(e: Editing, kind: str = "") -> dict[str, str]:

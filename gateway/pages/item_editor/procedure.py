@@ -10,10 +10,10 @@ from gateway import city
 from gateway.pages.item_editor import frame, paste
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
-    STANDARD_ANSWERS,
     answers,
     fee_fields,
     field,
+    holder_answers,
     options,
     sections_of_answers,
 )
@@ -118,7 +118,7 @@ def _add_steps(e: Editing, text: str) -> str:
 
 
 def _result(e: Editing) -> Iterator[Field]:
-    stated = e.get(("result", "fields"), [] if e.get(("applicant",)) is False else STANDARD_ANSWERS)
+    stated = e.get(("result", "fields"), holder_answers(e))
 
     def write_stated(chosen: list[str]) -> None:
         # the order stays, because the first answer names the holder

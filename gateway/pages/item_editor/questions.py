@@ -10,6 +10,7 @@ from typing import Any, Final
 from gateway.pages.item_editor import conditions, frame, paste, question_fields
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+from gateway.pages.item_editor.item_fields import COMPANY_ANSWERS
 
 GROUPS: Final = {
     "family": "【家庭成员】\n家庭成员（表格）：□姓名□与申请人的关系：配偶、子女、父母、其他□身份证号码",
@@ -23,7 +24,7 @@ MAX_PASTED: Final = 120
 _MAX_TRANSLATED_CHOICES: Final = 30
 _FACTS: Final = (
     *("birth_date", "address", "registered_address", "email", "employer", "bank", "bank_account"),
-    *("company_name", "credit_code", "company_address", "representative"),
+    *COMPANY_ANSWERS,
 )
 _ALWAYS_ASKED: Final = ("姓名", "证件号码", "身份证号", "身份证号码", "联系电话")
 _CONFIRM: Final = "confirm"

@@ -5,8 +5,11 @@ import pytest
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import paste
 from gateway.pages.item_editor.conditions import OPERATIONS
+from gateway.pages.item_editor.item_fields import COMPANY_ANSWERS
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
+from services.cases.catalogue.applicant_facts import OF_COMPANY
+from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.questions import defaults
 from services.cases.catalogue.validation.item_rules import item_schema
 from tests.support.gateway.item_editor import FOOD_QUESTIONS, Drafts
@@ -174,3 +177,17 @@ def test_what_is_removed_leaves_no_reference_that_only_a_file_could_correct():
     drafts.open("questions").send(do="question-old:remove")
     drafts.open("documents").send(do="document-plan:remove")
     assert (drafts.source["asks"], drafts.errors) == ({"店铺": {"shop": {"title": "店名"}}}, [])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("audience", ["organisation", "any"])
+def test_ticked_company_facts_are_prefilled_and_stated_in_the_result(audience):
+    drafts = Drafts(audience=audience, asks={"店铺": SHOP})
+    drafts.open("questions", "applicant").send({"applicant.applicant": list(COMPANY_ANSWERS)})
+    assert drafts.errors == []
+    [item] = compile_source(drafts.source, online=True)
+    assert [item["form"]["properties"][name]["x-known"] for name in COMPANY_ANSWERS] == list(OF_COMPANY)
+    assert ("credit_code" in item["form"]["required"]) is (audience == "organisation")
+    result = drafts.open("procedure", "result")
+    assert set(result.values["result.fields"]) == set(item["result"]["fields"])
+    assert "统一社会信用代码" in result.html
