@@ -4,9 +4,10 @@ not on the platform yet, so that you can try to add it."""
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import dataclass
 
-from onehall.local.fakes.evidence_registries import Response
+from onehall.local.fakes.evidence_registries import LICENCES_SECRET, EvidenceRegister, Response, provided
 from services.identity import demo
 
 
@@ -40,3 +41,14 @@ def check(companies: dict[str, Entry], body: bytes) -> Response:
     is_match = entry.representative == (request.get("name"), request.get("id_number"))
     company = {"name": entry.name, "address": entry.address, "status": entry.status}
     return 200, {"result": "match" if is_match else "no-match", "company": company}, {}
+
+
+def licences() -> EvidenceRegister:
+    return EvidenceRegister(LICENCES_SECRET, _find_licence)
+
+
+def _find_licence(kind: str, keys: Mapping[str, str]) -> Response:
+    entry = demo_companies().get(keys.get("credit_code", ""))
+    if kind != "company-licence" or entry is None:
+        return 404, {"result": "not-found"}, {}
+    return provided({"company_name": entry.name, "address": entry.address, "representative": entry.representative[0]})

@@ -34,7 +34,8 @@ RETRY_AFTER_SECONDS = 2
 SLOW_SECONDS = 2.0
 HOSPITAL_SECRET = "onehall-demo-hospital"  # noqa: S105 (known to all, and good here only)
 HOUSEHOLDS_SECRET = "onehall-demo-households"  # noqa: S105
-SECRETS = f"hospital={HOSPITAL_SECRET},households={HOUSEHOLDS_SECRET}"
+LICENCES_SECRET = "onehall-demo-licences"  # noqa: S105
+SECRETS = f"hospital={HOSPITAL_SECRET},households={HOUSEHOLDS_SECRET},licences={LICENCES_SECRET}"
 """The value of the setting ONEHALL_EVIDENCE_SECRETS with which the platform can sign in to these registers."""
 
 Response = tuple[int, dict[str, Any], dict[str, str]]
@@ -112,12 +113,12 @@ def _find_birth(kind: str, keys: Mapping[str, str]) -> Response:
     # the mother's ID number must match, too. Otherwise anybody who knows a certificate's number could read the record
     if kind != "birth-medical-certificate" or birth is None or birth["mother_id_number"] != mother:
         return 404, {"result": "not-found"}, {}
-    return _provided(birth | {"certificate_number": number})
+    return provided(birth | {"certificate_number": number})
 
 
 def _slow(keys: dict[str, str]) -> Response:
     time.sleep(SLOW_SECONDS)
-    return _provided(BIRTHS["Z510000001"] | keys)
+    return provided(BIRTHS["Z510000001"] | keys)
 
 
 _RETRY_AFTER = {"Retry-After": str(RETRY_AFTER_SECONDS)}
@@ -126,11 +127,11 @@ _BEHAVIOURS: dict[str, Callable[[dict[str, str]], Response]] = {
     "L": lambda keys: (429, {"error": "too_many_requests"}, _RETRY_AFTER),
     "W": _slow,
     "C": lambda keys: (200, {"result": "needs-citizen"}, {}),
-    "K": lambda keys: _provided(
+    "K": lambda keys: provided(
         BIRTHS["Z510000001"] | {"child_name": "陈康康", "child_birth_date": "2026-10-19"} | keys
     ),
-    "B": lambda keys: _provided(keys | {"child_birth_date": "yesterday"}),
-    "M": lambda keys: _provided(BIRTHS["Z510000001"] | keys),
+    "B": lambda keys: provided(keys | {"child_birth_date": "yesterday"}),
+    "M": lambda keys: provided(BIRTHS["Z510000001"] | keys),
 }
 
 
@@ -141,9 +142,9 @@ def _find_household(kind: str, keys: Mapping[str, str]) -> Response:
     if name is None:
         return 404, {"result": "not-found"}, {}
     if kind == "resident-identity-card":
-        return _provided({"full_name": name, "authority": "广安市公安局广安区分局"})
-    return _provided({"household_number": "511602001", "head_name": name, "address": "四川省广安市广安区建安北路8号"})
+        return provided({"full_name": name, "authority": "广安市公安局广安区分局"})
+    return provided({"household_number": "511602001", "head_name": name, "address": "四川省广安市广安区建安北路8号"})
 
 
-def _provided(fields: Found) -> Response:
+def provided(fields: Found) -> Response:
     return 200, {"result": "provided", "fields": dict(fields), "valid_until": None}, {}

@@ -132,7 +132,11 @@ def demo_names() -> dict[str, str]:
 
 
 def demo_others() -> dict[str, EvidenceRegister]:
-    return {"/hospital": evidence_registries.hospital(), "/households": evidence_registries.households()}
+    return {
+        "/hospital": evidence_registries.hospital(),
+        "/households": evidence_registries.households(),
+        "/licences": company_registry.licences(),
+    }
 
 
 def make_server(host: str, port: int, register: Register) -> ThreadingHTTPServer:

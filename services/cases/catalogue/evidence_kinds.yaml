@@ -103,3 +103,25 @@ resident-identity-card:
       type: string
       minLength: 1
       maxLength: 120
+company-licence:
+  keys:
+    credit_code: {type: string, pattern: "^[0-9A-Z]{18}$", maxLength: 18}
+  required: [company_name, address, representative]
+  fields:
+    company_name:
+      x-title: {zh-Hans: 企业名称, zh-Hant: 企業名稱, en: Name of the company}
+      x-compare: name
+      type: string
+      minLength: 1
+      maxLength: 200
+    address:
+      x-title: {zh-Hans: 企业住所, zh-Hant: 企業住所, en: Address of the company}
+      type: string
+      minLength: 1
+      maxLength: 200
+    representative:
+      x-title: {zh-Hans: 法定代表人, zh-Hant: 法定代表人, en: Legal representative}
+      x-compare: name
+      type: string
+      minLength: 1
+      maxLength: 60

@@ -34,6 +34,10 @@ marriage-certificate:
   name: {zh-Hans: 结婚证, zh-Hant: 結婚證, en: Marriage certificate}
   issuer: {zh-Hans: 婚姻登记机关, zh-Hant: 婚姻登記機關, en: The marriage registry}
   given_by: {department: civil-affairs}
+company-licence:
+  name: {zh-Hans: 企业营业执照, zh-Hant: 企業營業執照, en: Business licence of a company}
+  issuer: {zh-Hans: 市场监督管理部门, zh-Hant: 市場監督管理部門, en: The market regulation office}
+  given_by: {department: market-regulation}
 premises-documents:
   name: {zh-Hans: 经营场所使用相关文件, zh-Hant: 經營場所使用相關文件, en: Documents that show that you may use the business premises}
 insurance-certificate:

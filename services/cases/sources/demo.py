@@ -12,6 +12,7 @@ from services.cases.sources.domain import Registry
 REGISTERS = {
     "hospital": ("city-hospital", False, ("birth-medical-certificate",)),
     "households": ("public-security", True, ("household-register", "resident-identity-card")),
+    "licences": ("market-regulation", True, ("company-licence",)),
 }
 """Map each register to its owner, whether that is a department, and its kinds of evidence. The name of a register is
 also the path of its URL."""

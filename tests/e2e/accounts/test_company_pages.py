@@ -46,6 +46,7 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
         employee.goto("/items/restaurant-licence/apply")
         follow(employee.get_by_role("button", name=FOR_COMPANY))
         expect(employee.locator(".oh-acting")).to_contain_text(NAME)
+        press(employee, "filing.begin")
         answer(employee, {"premises": "广安区幸福路8号"})
         plan = {"name": "plan.png", "mimeType": "image/png", "buffer": picture()}
         employee.locator("input[type=file]:not([capture])").set_input_files(plan)

@@ -2,26 +2,32 @@
 
 import uuid
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from contracts.actors import Actor, Mandate
-from contracts.errors import DEREGISTERED, OWN_CASE, PERSONS_ONLY, InvalidInput, NotFound, NotPermitted
+from contracts.errors import DEREGISTERED, OWN_CASE, PERSONS_ONLY, InvalidInput, NotFound, NotPermitted, TooManyDrafts
 from services.cases import commands, queries
 from services.cases.application_payload import Application
+from services.cases.attachments import domain as attachments
+from services.cases.attachments.begin_upload import begin_attachment
 from services.cases.casework import advisers, assignable_officers
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
+from services.cases.drafts.queries import get_draft
+from services.cases.drafts.renewal import renew_certificate
 from services.cases.evidence import consent
 from services.cases.evidence.domain import Source
 from services.cases.lists import queries as lists
 from services.cases.overview import queries as overview
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.progress import store as progress
-from services.cases.results.queries import get_result, list_certificates
-from services.cases.store import load_case
+from services.cases.results.queries import get_result, list_certificates, verify
+from services.cases.results.rate_limits import ResultKeys
+from services.cases.store import load_case, load_form
 from tests.support.cases.transactions import opened
 
 CODE, NAME = "91350100M000100Y43", "青竹餐饮有限公司"
@@ -44,15 +50,20 @@ GUIDE = {
     "statutory_days": 10,
     "fee": 0,
 }
-SOURCE = GUIDE | {"applicant": ["company_name", "credit_code"], "result": {"form": "certificate", "electronic": True}}
-CATALOGUE = Catalogue([*shipped().all(), ServiceItem(compile_item(SOURCE, "food", online=True))])
+RESULT = {"form": "certificate", "electronic": True, "valid_months": 12}
+SOURCE = GUIDE | {"applicant": ["company_name", "credit_code"], "result": RESULT}
+LICENCE = {"name": "营业执照", "proofs": ["company-licence"], "keys": {"credit_code": "credit_code"}}
+IMPORTED = GUIDE | {"code": "imported", "generated": True, "documents": {"licence": LICENCE}}
+FORM = {"company_name": NAME, "credit_code": CODE}
+ITEMS = [ServiceItem(compile_item(each, each["code"], online=True)) for each in (SOURCE, IMPORTED)]
+CATALOGUE = Catalogue([*shipped().all(), *ITEMS])
 OFFICER = Actor("officer-1", "web", roles=("officer",), department="market-regulation", scopes=("cases",))
 
 
 @pytest.fixture
 def do(cases_database):
-    def run(actor, command, *arguments, **more):
-        with opened(cases_database, actor=actor, catalogue=CATALOGUE, id_number=CODE) as tx:
+    def run(actor, command, *arguments, account=None, now=None, **more):
+        with opened(cases_database, actor=actor, catalogue=CATALOGUE, id_number=CODE, account=account, now=now) as tx:
             return command(tx, *arguments, **more)
 
     return run
@@ -89,7 +100,7 @@ def test_a_handler_lists_only_the_cases_of_their_services(do, handler, number, i
 
 
 def test_a_new_form_has_nothing_of_a_colleague(do, handler, number):
-    assert do(handler, get_known_answers, "food", B)["answers"] == {"company_name": NAME, "credit_code": CODE}
+    assert do(handler, get_known_answers, "food", B)["answers"] == FORM
 
 
 def test_a_company_cannot_apply_for_what_is_for_persons(do, handler):
@@ -105,7 +116,67 @@ def test_a_deregistered_company_cannot_file(do, handler):
     )
     account = A | {"company": FACTS | {"is_deregistered": True}}
     with pytest.raises(NotPermitted, match=DEREGISTERED):
-        do(handler, lambda tx: commands.submit_case(replace(tx, account=account), filing))
+        do(handler, commands.submit_case, filing, account=account)
+
+
+def filing_of(actor, item, answers, **more):
+    form = CATALOGUE.get(item).description["example"] | FORM | answers
+    return commands.prepare_filing(CATALOGUE, actor, Application(item, form, **more))
+
+
+@pytest.mark.parametrize(("field", "other"), [("credit_code", "91511602MA0000001P"), ("company_name", "别家有限公司")])
+def test_a_company_neither_files_nor_corrects_in_anothers_name(do, handler, number, field, other):
+    do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
+    filed = do(handler, lambda tx: load_form(tx.session, number))
+    with pytest.raises(InvalidInput) as filing:
+        do(handler, commands.submit_case, filing_of(handler, "food", {field: other}), account=A)
+    with pytest.raises(InvalidInput) as correction:
+        do(handler, commands.act_on_case, number, "correct", form=filed | {field: other}, account=A)
+    refusal = [{"pointer": f"/form/{field}", "rule": "ownCompany", "value": True}]
+    assert filing.value.faults == correction.value.faults == refusal
+    assert len(do(handler, lists.list_cases, None, 10)["items"]) == 1
+    assert do(handler, lambda tx: load_form(tx.session, number)) == filed
+    do(handler, commands.act_on_case, number, "correct", form=filed | {"full_name": "王小红"}, account=A)
+
+
+def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handler, number):
+    person = Actor("a", "web", scopes=("cases",), acr=2)
+    own = do(person, commands.submit_case, filing_of(person, "food", {}), account=A | {"company": None})["number"]
+    for actor, case in ((handler, number), (person, own)):
+        do(OFFICER, commands.act_or_decide, case, "accept_and_approve")
+        verified = do(person, verify, ResultKeys("k" * 43), do(actor, get_result, case)["code"])
+        assert (verified["holder"] == NAME) is actor.is_company
+
+
+def test_a_renewal_has_the_companys_new_name_and_nothing_of_a_colleague(do, handler, number):
+    do(OFFICER, commands.act_or_decide, number, "accept_and_approve")
+    renamed, later = B | {"company": FACTS | {"name": "翠竹餐饮有限公司"}}, datetime.now(UTC) + timedelta(days=360)
+    draft = do(handler, renew_certificate, do(handler, get_result, number)["number"], renamed, now=later)["draft"]
+    assert do(handler, get_draft, draft)["draft"]["form"] == FORM | {"company_name": "翠竹餐饮有限公司"}
+
+
+def test_a_consent_replaces_the_upload_of_an_imported_services_licence(do, handler):
+    with pytest.raises(InvalidInput, match="/documents/licence"):
+        do(handler, commands.submit_case, filing_of(handler, "imported", {}), is_whole=True, account=A)
+    filing = filing_of(handler, "imported", {}, consents=["licence"])
+    assert not do(handler, commands.submit_case, filing, is_whole=True, account=A).get("unused_consents")
+
+
+def test_a_company_has_ten_times_a_persons_drafts(do, handler, monkeypatch):
+    monkeypatch.setattr(drafts, "MAX_DRAFTS", 1)
+    for _ in range(10):
+        do(handler, drafts.begin_draft, str(uuid.uuid4()), "food", A, {})
+    with pytest.raises(TooManyDrafts):
+        do(handler, drafts.begin_draft, str(uuid.uuid4()), "food", A, {})
+
+
+def test_a_company_has_ten_times_a_persons_room_for_files(do, handler, monkeypatch):
+    monkeypatch.setattr(attachments, "MAX_UNFILED_BYTES", 100)
+    draft = str(uuid.uuid4())
+    do(handler, drafts.begin_draft, draft, "imported", A, {})
+    do(handler, begin_attachment, {"draft": draft}, "licence", "front.png", 1000)
+    with pytest.raises(InvalidInput, match=r"file\.total"):
+        do(handler, begin_attachment, {"draft": draft}, "licence", "back.png", 1)
 
 
 def test_a_member_does_not_work_on_the_case_as_an_officer(do, handler, number):
@@ -121,7 +192,7 @@ def test_a_member_does_not_work_on_the_case_as_an_officer(do, handler, number):
 
 
 def test_only_the_companys_own_licence_is_fetched(do, handler):
-    source = Source("licence", "business-licence", "department", "market-regulation", {"credit_code": "code"})
+    source = Source("licence", "company-licence", "department", "market-regulation", {"credit_code": "code"})
     assert do(handler, consent.is_own, handler.subject, source, {"code": CODE})
     assert not do(handler, consent.is_own, handler.subject, source, {"code": "91511602MA0000001P"})
     assert not do(Actor("a", "web"), consent.is_own, "a", source, {"code": CODE})

@@ -14,6 +14,8 @@ from onehall.local.fakes import evidence_registries
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, demo_names, make_server
 from services.cases.catalogue.evidence_kinds import all_kinds
+from services.cases.catalogue.source import templates
+from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.registries import adapter
 from services.cases.registries.adapter import (
@@ -203,9 +205,10 @@ def test_lookup_keys_appear_in_no_log_or_repr(url: str, caplog: pytest.LogCaptur
 
 
 def test_every_kind_is_a_catalogue_document_with_translated_fields() -> None:
-    documents = {
-        proof for item in shipped().all() for each in item.description.get("documents", ()) for proof in each["proofs"]
-    }
+    own = {"code": "copy", "department": "civil-affairs", "region": "511602"}
+    items = [compile_item(templates.copy(name, own).content, "copy", online=True) for name in templates.names()]
+    items += [item.description for item in shipped().all()]
+    documents = {proof for item in items for each in item.get("documents", ()) for proof in each["proofs"]}
     for kind in all_kinds().values():
         assert kind.code in documents
         assert set(kind.required) <= set(kind.fields)

@@ -12,6 +12,12 @@ asks:
     premises: {title: {zh-Hans: 经营场所地址, en: Address of the premises}, max: 200, example: 幸福路8号}
 documents:
   layout: {name: {zh-Hans: 经营场所布局图, en: Floor plan of the premises}}
+  licence:
+    name: {zh-Hans: 营业执照, en: Business licence}
+    optional: true
+    source: department
+    proofs: [company-licence]
+    keys: {credit_code: credit_code}
 result:
   name: {zh-Hans: 食品经营许可证, en: Food business licence}
   form: certificate
