@@ -3,8 +3,11 @@
 import re
 
 import pytest
+from playwright.sync_api import Error as BrowserError
 from playwright.sync_api import expect
 
+from chassis.domain.working_days import day_of
+from chassis.util import clock
 from cli.demo import hall_story
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.support.browsers.page_client import browsing, text_of
@@ -19,7 +22,28 @@ def press(page, key):
     follow(page.get_by_role("button", name=words_of(page)(key), exact=True))
 
 
+def book_the_first_time(page):
+    page.locator("[name=starts_at]").first.check()
+    press(page, "booking.book")
+    expect(page.locator("#booking-code, main [role=alert]")).to_be_visible()
+
+
+@pytest.mark.timeout(600)  # at midnight, a wait runs out before the story begins again
 def test_from_a_draft_at_home_to_the_receipt_at_the_counter(browser, base, people):  # noqa: F811
+    today = day_of(clock.now())
+    try:
+        book_arrive_and_file(browser, base, people)
+    except (AssertionError, BrowserError):
+        if day_of(clock.now()) == today:
+            raise
+        # bookings, tickets and counters end at midnight, so the citizen begins again
+        with browsing(base, "citizen2") as home:
+            for booking in re.findall(r'href="(/bookings/[\w-]+)"', text_of(home.get("/bookings"))):
+                home.post(f"{booking}/cancel")
+        book_arrive_and_file(browser, base, people)
+
+
+def book_arrive_and_file(browser, base, people):  # noqa: F811
     name = next(account.name for account in ACCOUNTS if account.username == "citizen2")
     form = people.example(ITEM.code) | {"full_name": name, "id_number": CARD}
     form["telephone"] = PARTICULARS["citizen2"].phone.removeprefix("+86")
@@ -30,9 +54,10 @@ def test_from_a_draft_at_home_to_the_receipt_at_the_counter(browser, base, peopl
         open_signed_in(home, f"/drafts/{draft}", "citizen2")
         press(home, "booking.book-a-time")
         require_for_everybody(home, "zh-Hans")
-        # the first time may pass meanwhile
-        home.locator("[name=starts_at]").all()[:2][-1].check()
-        press(home, "booking.book")
+        book_the_first_time(home)
+        if not home.locator("#booking-code").is_visible():
+            # the time has passed meanwhile, and the page offers the next ones, after 23:45 those of tomorrow
+            book_the_first_time(home)
         expect(home.locator("main")).to_contain_text(ITEM.description["documents"][0]["name"]["zh-Hans"])
         desk = clerk.page
         desk.goto("/hall/bookings")

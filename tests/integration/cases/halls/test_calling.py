@@ -97,7 +97,7 @@ def test_slots_follow_make_up_days_the_lunch_break_and_midnight():
         ]
 
     assert times("B", date(2026, 2, 28))[11:13] == ["11:45", "13:00"]
-    assert times("B", date(2026, 3, 7)) == times("B", date(2026, 10, 1)) == times("A", date(2099, 3, 2)) == []
+    assert times("B", date(2026, 3, 7)) == times("B", date(2026, 10, 1)) == times("B", date(2099, 3, 2)) == []
     assert times("A", date(2026, 10, 1))[::95] == ["00:00", "23:45"]
 
 
