@@ -373,7 +373,7 @@ events:
       请在“我的预约”中另选时间。
 
   ticket.near:
-    subject: "{{ queue_number }}，快轮到您了：{{ item }}"
+    subject: "快轮到您了，{{ queue_number }}：{{ item }}"
     body: |
       您办理“{{ item }}”的号码是 {{ queue_number }}。
 

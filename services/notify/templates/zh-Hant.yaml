@@ -373,7 +373,7 @@ events:
       請在「我的預約」中另選時間。
 
   ticket.near:
-    subject: "{{ queue_number }}，快輪到您了：{{ item }}"
+    subject: "快輪到您了，{{ queue_number }}：{{ item }}"
     body: |
       您辦理「{{ item }}」的號碼是 {{ queue_number }}。
 
