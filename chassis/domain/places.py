@@ -121,7 +121,7 @@ def _hall(entry: city.Hall) -> Hall:
     region, departments = entry["region"][:6], tuple(entry.get("departments", ()))
     lines = {line["letter"]: line.copy() for line in entry.get("lines", ())}
     for line in lines.values():
-        line.setdefault("opening", entry.get("opening", {"periods": []}))
+        line.setdefault("opening", entry.get("opening") or {"periods": []})
     return Hall(
         entry["code"],
         region,

@@ -22,7 +22,7 @@ router = APIRouter(prefix="/operator/city/halls/{code}/lines")
 
 _NUMBERS: Final = ("minutes", "places", "bookable")
 _LANGUAGES: Final = ("zh-Hans", "en")
-_NEW: Final = {"letter": "", "name": {}, "minutes": 15, "places": 2, "bookable": 1}
+_NEW: Final[Entry] = {"letter": "", "name": {}, "minutes": 15, "places": 2, "bookable": 1}
 
 
 @router.get("")

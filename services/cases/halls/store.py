@@ -119,7 +119,7 @@ _LOCK = (
 
 def lock_day(session: Session, hall: str, day: date) -> Day:
     """Lock a hall's day and increment its version. The first lock schedules the day's end."""
-    locked = Day(*session.execute(_LOCK, {"hall": hall, "day": day}).one())
+    locked = Day(**session.execute(_LOCK, {"hall": hall, "day": day}).mappings().one())
     if locked.version == 1:
         data = {"hall": hall, "day": day.isoformat()}
         job_scheduler.at(session, start_of(day + timedelta(days=1)), DAY_END, f"{hall} {day}", data)
