@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from fastapi import Header, Path, Request, Security
+from fastapi import Header, Path, Query, Request, Security
 from pydantic import BaseModel, ConfigDict, Field
 
 from contracts.actors import TICKETS_SCOPE, Actor
 from contracts.tickets import TicketView
 from gateway.api.authentication import Services, get_actor
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import LanguageText
+from gateway.api.schemas import DAY_FORMAT, LanguageText, Text
 from gateway.rpc_methods import cases
 
 router = make_router("halls", "/halls")
@@ -129,9 +129,14 @@ async def report_ticket(
 
 
 @router.get("/{hall}/bookings")
-async def list_booked_times(services: Services, actor: Machine, hall: str, day: date) -> BookedTimeList:
+async def list_booked_times(
+    services: Services,
+    actor: Machine,
+    hall: str,
+    day: Annotated[Text, Query(max_length=20, json_schema_extra=DAY_FORMAT)],
+) -> BookedTimeList:
     """List how many people have booked each time of a day."""
-    times = await services.by(actor).call(cases.get_booked_times, hall, day.isoformat())
+    times = await services.by(actor).call(cases.get_booked_times, hall, day)
     return BookedTimeList.model_validate({"items": times})
 
 

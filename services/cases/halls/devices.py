@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.db import rate_limits
 from chassis.domain.working_days import day_of
+from contracts import typed
 from contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
 from contracts.hall_board import BookedTime
 from contracts.tickets import TicketView
@@ -70,6 +71,8 @@ def report_ticket(
 
 def get_booked_times(tx: Transaction, hall: str, day: str) -> list[BookedTime]:
     tickets.require_issuer(tx, hall)
-    booked = store.of_day(tx.session, hall, date.fromisoformat(day), "booked")
+    if (iso_day := typed.day(day)) is None:
+        raise InvalidInput([Fault(pointer="/day", rule="format", value="date")])
+    booked = store.of_day(tx.session, hall, date.fromisoformat(iso_day), "booked")
     counts = Counter((each.starts_at, each.line) for each in booked if each.starts_at)
     return [BookedTime(line=line, starts_at=at.isoformat(), count=n) for (at, line), n in sorted(counts.items())]

@@ -125,7 +125,8 @@ def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pyte
     assert "A017 Counter 3" in words(hall.browser.get(f"{HALL}/board"))
 
     hall.add(state="booked", starts_at=TUESDAY, code="1234567890", account="alice", item="elderly-card")
-    assert [each["count"] for each in hall.machine.get(f"{HALL}/bookings?day=2026-11-03")["items"]] == [1]
+    assert [each["count"] for each in hall.machine.get(f"{HALL}/bookings?day=2026/11/3")["items"]] == [1]
+    assert hall.machine.send("GET", f"{HALL}/bookings?day=soon").status_code == 422
     booking = hall.machine.post(f"{HALL}/arrivals", code="1234567890")["id"]
     assert hall.report("called", 1, 4, key=booking).json()["id"] == booking
 
