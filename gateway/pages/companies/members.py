@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Annotated
 
 from fastapi import APIRouter, Query
-from starlette.responses import Response
+from starlette.responses import RedirectResponse, Response
 
 from contracts.companies import HANDLER, MAX_ITEMS
 from contracts.errors import InvalidInput, NotFound, NotPermitted
@@ -99,8 +99,11 @@ async def _form(
     page: Page, membership: str, filled: dict[str, str], items: Sequence[str], errors: dict[str, str]
 ) -> Response:
     company = await page.call(identity.get_company, membership)
-    if not company["can_invite"]:
+    if company["own"]["role"] == HANDLER:
         raise NotPermitted("invite_member")
+    if not company["can_invite"]:
+        # the representative has left, which the company's page explains
+        return RedirectResponse(page.request.url.path.removesuffix("/invite"), 303)
     choices = await item_choices(page, ItemSearch(q=filled["find"], online=True, audience="organisation"), "")
     # ticks from an earlier search stay
     others = [code for code in items if code not in choices.labels]

@@ -343,7 +343,8 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
         session.execute(
             text(
                 "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
-                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text"
+                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text;"
+                " ALTER TABLE case_staff ADD represents text"
             )
         )
         office = Office(session)
@@ -354,6 +355,7 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
             previous_release.setattr(aggregation.store, "load_files", lambda _, __: defaultdict(list))
             office.count()
         assert "2026-03.document.residence-permit.photo.not-accepted" in office.rows()
+        session.execute(text("ALTER TABLE case_staff DROP represents"))
     migrate("cases")
     with old_database.transaction() as session:
         office.session = session
