@@ -60,6 +60,7 @@ def _at_work(name: str, **named: str) -> Situation:
 
 
 _OTHER: Final = "staff-case.other-actions"
+_QUEUE: Final = "queue.title"
 _CLERK, _OFFICER, _SUPERVISOR = (frozenset({role}) for role in ("clerk", "officer", "supervisor"))
 
 GROUPS: Final = (
@@ -77,6 +78,20 @@ GROUPS: Final = (
             _at_counter("wrong-entry", undo="undo.button"),
             Situation("password", "/hall/recovery", "hall-recovery.title", {"create": "hall-recovery.button"}),
             Situation("identity", "/hall/assurance", "hall-assurance.title", {"confirm": "hall-assurance.button"}),
+        ),
+    ),
+    Group(
+        "queue",
+        _CLERK,
+        (
+            _at_counter(
+                "call-next", queue=_QUEUE, use="queue.do-counter", next="queue.do-next", pause="queue.do-finish"
+            ),
+            _at_counter("not-here", again="queue.do-again", missed="queue.do-missed", back="queue.do-return"),
+            _at_counter("priority", queue=_QUEUE, mark="queue.mark", tick="queue.issue-priority", issue="queue.issue"),
+            _at_counter("booked", queue=_QUEUE, desk="booking.desk"),
+            _at_counter("book-caller", queue=_QUEUE, desk="booking.desk", book="booking.book-a-time"),
+            _at_counter("close-day", queue=_QUEUE, desk="booking.desk", close="booking.close"),
         ),
     ),
     Group(
