@@ -47,8 +47,11 @@ class UsualWait(TypedDict):
 
 
 class HallWaits(TypedDict):
+    """`closed_days` are the days from today on which a clerk has closed the hall."""
+
     lines: list[LineWait]
     usual: list[UsualWait]
+    closed_days: list[str]
 
 
 class TicketFigures(TypedDict):

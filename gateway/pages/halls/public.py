@@ -64,6 +64,11 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
     found, translate = find_hall(hall), page.translate
     if found.get("closed"):
         return page.render("halls/closed.html", hall=found)
+    waits = await _waits(page, hall) if found.get("lines") else None
+    if waits and "opening" in found:
+        closed = [*found["opening"].get("closed", []), *([day, day] for day in waits["closed_days"])]
+        found = found.copy()
+        found["opening"] = {"periods": found["opening"]["periods"], "closed": sorted(closed)}
     calendars = await calendars_of(page.rpc, [found])
     calendar, today = calendars.of(found), day_of(calendars.now)
     last = today + timedelta(days=DAYS_SHOWN - 1)
@@ -74,7 +79,7 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         days=days_text(found["opening"], calendar, today, DAYS_SHOWN, translate) if calendar else [],
         unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
         usual=_usual_hours(found, page, today),
-        waits=await _waits(page, hall) if found.get("lines") else None,
+        waits=waits,
         map_url=map_url_of(found),
         departments=[
             (each, city.current().office(each["code"], found["region"][:6])) for each in departments_at(found)

@@ -42,6 +42,7 @@ _USUAL: Final = """
     SELECT extract(isodow FROM day)::int - 1, hour, (percentile_cont(0.5) WITHIN GROUP (ORDER BY wait))::int
     FROM timed WHERE has_arrival GROUP BY 1, 2 HAVING count(wait) >= 5
 """
+_CLOSED: Final = text("SELECT day FROM hall_days WHERE hall = :hall AND day >= :today AND closed ORDER BY day")
 _LONG: Final = "SELECT hall, line, count(*) FROM timed WHERE wait > :minutes GROUP BY hall, line"
 
 
@@ -50,7 +51,8 @@ def get_hall_waits(tx: Transaction, hall: str) -> HallWaits:
     span = {"halls": [hall], "first": today - timedelta(days=_USUAL_DAYS), "end": today}
     rows = tx.session.execute(text(_TIMED + _USUAL), span)
     usual = [UsualWait(weekday=weekday, hour=hour, minutes=minutes) for weekday, hour, minutes in rows]
-    return HallWaits(lines=board.line_waits(tx, known), usual=usual)
+    closed = [day.isoformat() for day in tx.session.scalars(_CLOSED, {"hall": hall, "today": today})]
+    return HallWaits(lines=board.line_waits(tx, known), usual=usual, closed_days=closed)
 
 
 def get_hall_figures(tx: Transaction, hall: str, days: int) -> HallFigures:
