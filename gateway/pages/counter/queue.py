@@ -10,6 +10,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.util import clock
 from contracts import typed
 from contracts.city import Hall
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, ServiceError, ServiceUnavailable
@@ -19,6 +20,7 @@ from gateway.auth.sessions import TICKET
 from gateway.pages.counter.visit import end_previous_visit, without_visit
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
+from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.redirects import local_path
@@ -123,4 +125,10 @@ async def _issue(page: Page, posted: FormData) -> Response:
     key = text_in(posted, "key")
     ticket = await page.call(cases.take_ticket, hall, line, key and key + line, "priority" in posted)
     url = f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}"
-    return page.render("counter/queue_ticket.html", ticket=ticket, qr=inline_svg(url))
+    return page.render(
+        "counter/queue_ticket.html",
+        hall=find_hall(hall),
+        ticket=ticket,
+        issued=clock.now().isoformat(),
+        qr=inline_svg(url),
+    )

@@ -66,7 +66,9 @@ async def take_number(page: ThisPage) -> Response:
     except (ActionNotAllowed, NotFound, InvalidInput) as error:
         return await _lines(page, kiosk, _reason(page, error))
     qr = inline_svg(f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}")
-    return page.render("halls/kiosk_ticket.html", hall=find_hall(hall), ticket=ticket, qr=qr)
+    return page.render(
+        "halls/kiosk_ticket.html", hall=find_hall(hall), ticket=ticket, issued=clock.now().isoformat(), qr=qr
+    )
 
 
 def _reason(page: Page, error: ServiceError) -> str:

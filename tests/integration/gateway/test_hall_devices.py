@@ -11,8 +11,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
+from chassis.domain import opening_hours
 from chassis.util import clock
 from contracts.errors import ServiceUnavailable
+from gateway.i18n import CATALOGUES
 from services.cases.halls import lines, store
 from tests.support.checks.openapi_conformance import Description
 from tests.support.gateway.channels import session_of
@@ -102,6 +104,26 @@ def test_a_kiosk_checks_a_booking_in_or_names_its_day(hall: Hall) -> None:
     assert "Your booking is at Centre" in hall.browser.post("/kiosk/ticket", data={"code": "1234567890"}).text
     hall.now = TUESDAY
     assert "A001" in words(hall.browser.post("/kiosk/ticket", data={"code": "12345 67890"}))
+
+
+def test_the_halls_page_shows_a_day_that_a_clerk_has_closed(hall: Hall) -> None:
+    opening = opening_hours.parse("工作日 9:00-17:00").opening
+    centre = {"code": CODE, "region": "511602", "name": named("Centre"), "lines": [{"letter": "A"}]}
+    set_city(halls=[centre | {"opening": opening}])
+    closed = CATALOGUES["en"]("halls.not-open")
+    assert f"Centre {closed}" not in words(hall.browser.get(HALL))
+    with hall.database.transaction() as session:
+        store.lock_day(session, CODE, TUESDAY.date())
+        session.execute(store.hall_days.update().values(closed=True))
+    # another gateway, because the first has cached the waits
+    assert f"Centre {closed}" in words(hall.staff(None).get(HALL))
+
+
+def test_a_kiosks_ticket_can_be_printed_with_its_day(hall: Hall) -> None:
+    hall.browser.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+    page = hall.browser.post("/kiosk/ticket", data={"line": "A", "key": "1"}).text
+    assert "data-print" in page
+    assert re.search("oh-number--paper.*A001.*Centre.*Nov.*2026.*<svg", page, re.DOTALL)
 
 
 def test_a_retry_gets_the_same_number_and_a_phone_follows_it(hall: Hall) -> None:

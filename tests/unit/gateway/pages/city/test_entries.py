@@ -223,5 +223,7 @@ def test_a_line_is_checked_added_kept_by_the_halls_form_and_deleted() -> None:
     assert operator.post(path, typed | {"revision": "2"}).status_code == 422
     assert operator.save("halls/east", {"phone": "0571-1234567"}).status_code == 303
     assert "A 民政：每人 10 分钟" in operator.get(path)
+    # unsent text is restored by the letter, because the positions of the forms change
+    assert f'data-typed="/operator/city/{path}/A"' in operator.get(path)
     operator.post(path, {"revision": "3", "edited": "A", "action": "delete"})
     assert "lines" not in operator.last("halls")
