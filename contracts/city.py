@@ -99,8 +99,8 @@ class Line(TypedDict):
 
 
 def most_bookable(places: int) -> int:
-    """At least 30% of a line's places stay for walk-ins."""
-    return places * 7 // 10
+    """At least 30% of a line's places stay for walk-ins. A line with one place keeps every second time for them."""
+    return max(1, places * 7 // 10)
 
 
 class Hall(Entry, ContactFields):

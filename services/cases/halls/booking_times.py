@@ -75,11 +75,13 @@ def free_times(tx: Transaction, hall: Hall, line: Line, days: Sequence[date]) ->
     )
     taken = sorted(tx.session.execute(booked).scalars())
     calendar, length = tx.calendars.of(hall.region), timedelta(minutes=line["minutes"])
+    # a single place cannot be shared with walk-ins, so they get every second slot
+    step = 2 if line["places"] == 1 else 1
     # a booking from before a change of hours counts for the slot in which it begins
     return [
         slot
         for day in days
         if day not in closed
-        for slot in lines.slots(line, day, calendar)
+        for slot in lines.slots(line, day, calendar)[::step]
         if slot > tx.now and bisect_left(taken, slot + length) - bisect_left(taken, slot) < line["bookable"]
     ]

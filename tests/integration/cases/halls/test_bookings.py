@@ -13,6 +13,7 @@ from chassis.db import job_scheduler
 from chassis.domain.places import Hall
 from chassis.domain.working_days import Weekdays
 from contracts.actors import Actor, Mandate
+from contracts.city import most_bookable
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
 from services.cases.drafts import commands as drafts
@@ -91,6 +92,12 @@ def test_closing_a_day_while_people_book_leaves_no_booking_and_tells_all(city):
     assert city.times()[0].startswith("2026-03-05")
     city.do(CLERK, bookings.reopen_day, DAY)
     assert city.times() == times
+
+
+def test_a_line_with_one_counter_keeps_every_second_time_for_walk_ins(city, monkeypatch):
+    monkeypatch.setitem(PLACES.halls["a"].lines, "A", LINE | {"places": 1, "bookable": most_bookable(1)})
+    assert [each[11:16] for each in city.times()[:3]] == ["09:00", "09:20", "09:40"]
+    assert city.book(person(), f"{DAY}T09:10:00+08:00") == "full"
 
 
 def test_an_account_has_one_booking_in_a_line_and_three_in_all(city):
