@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, Final
 
+from contracts.questions.company import company_answers
 from gateway.pages.item_editor import conditions
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 
 STANDARD_ANSWERS: Final = ("full_name", "id_document", "id_number")
-COMPANY_ANSWERS: Final = ("company_name", "credit_code", "company_address", "representative")
 
 
 def field(e: Editing, key: str, kind: Kind = "text", at: Path = (), **parts: Any) -> Field:
@@ -61,18 +61,17 @@ def sections_of_answers(e: Editing) -> dict[str, str]:
 
 def holder_answers(e: Editing) -> list[str]:
     """Return the answers that the compiler lets a result state if the source names none."""
-    if (facts := e.get(("applicant",), ())) is False:
+    if e.get(("applicant",)) is False:
         return []
-    company = [code for code in COMPANY_ANSWERS if code in facts]
-    is_company_alone = "company_name" in company and e.get(("audience",)) == "organisation"
-    return company if is_company_alone else [*company, *STANDARD_ANSWERS]
+    company = company_answers(e.source)
+    return list(company) if company.get("company_name") else [*company, *STANDARD_ANSWERS]
 
 
 def answers(e: Editing, kind: str = "") -> dict[str, str]:
     """Return the titles of the form's answers outside of rows, or of those of one kind."""
     found = {}
     if (facts := e.get(("applicant",), ())) is not False:
-        for code in (*STANDARD_ANSWERS, "telephone", *facts):
+        for code in (*STANDARD_ANSWERS, "telephone", *facts, *company_answers(e.source)):
             found[code] = e.t.word("item-answer", code), "date" if code == "birth_date" else "text"
     for code, question in conditions.all_questions(e).items():
         title, own = chinese(question.get("title")), conditions.kind_of(question)

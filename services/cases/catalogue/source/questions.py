@@ -12,8 +12,8 @@ from chassis.domain import shared_lists
 from chassis.domain.shipped_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
 from contracts.questions import DEFAULT_ROWS, Form, decimals, situations
+from contracts.questions.company import company_answers
 from contracts.questions.question import DECIMALS
-from services.cases.catalogue.applicant_facts import OF_COMPANY
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
 from services.cases.catalogue.source.texts import in_all_languages, translated, with_note
@@ -84,20 +84,10 @@ def applicant_questions(source: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def company_questions(source: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the questions about the company: those that `applicant` names, and all for an imported business service.
-
-    They are optional unless the item names them and is for organisations alone, because a person may have no company.
-    """
-    if source.get("applicant") is False:
-        return {}
-    audience, named = source.get("audience"), source.get("applicant", ())
-    is_business = audience == "organisation" or (audience == "any" and "营业执照" in str(source.get("documents")))
-    taken = {name for section in source.get("asks", {}).values() for name in section or ()}
+    standard = defaults()["more_of_applicant"]
     return {
-        name: question if name in named and audience == "organisation" else question | {"optional": True}
-        for name, question in defaults()["more_of_applicant"].items()
-        if question["known"] in OF_COMPANY
-        and (name in named or (is_business and "generated" in source and name not in taken))
+        name: standard[name] if is_required else standard[name] | {"optional": True}
+        for name, is_required in company_answers(source).items()
     }
 
 

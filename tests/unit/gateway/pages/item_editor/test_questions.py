@@ -2,10 +2,10 @@
 
 import pytest
 
+from contracts.questions.company import COMPANY_ANSWERS
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import paste
 from gateway.pages.item_editor.conditions import OPERATIONS
-from gateway.pages.item_editor.item_fields import COMPANY_ANSWERS
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
 from services.cases.catalogue.applicant_facts import OF_COMPANY
@@ -191,3 +191,8 @@ def test_ticked_company_facts_are_prefilled_and_stated_in_the_result(audience):
     result = drafts.open("procedure", "result")
     assert set(result.values["result.fields"]) == set(item["result"]["fields"])
     assert "统一社会信用代码" in result.html
+
+
+def test_the_result_of_an_imported_business_service_has_the_company_ticked():
+    result = Drafts(audience="organisation", generated=True).open("procedure", "result")
+    assert set(result.values["result.fields"]) > set(COMPANY_ANSWERS)
