@@ -240,7 +240,7 @@ def _enter(tx: Transaction, ticket: Ticket, action: str, role: str, text: str | 
         role=role,
         department=tx.actor.department if is_staff else None,
         # whoever acts for the person who asks has typed the text for them
-        actor=tx.actor.subject if is_staff else tx.actor.act,
+        actor=tx.actor.subject if is_staff else None if tx.actor.speaks_for_applicant else tx.actor.act,
         text=text,
     )
     store.add_entry(tx.session, ticket.id, entry)

@@ -576,3 +576,9 @@ def test_a_clerk_types_a_complaint_and_never_reads_the_answer(hall):
     for other in (writer, absent, Actor(writer.subject, "web", act=clerk)):
         with pytest.raises(NotPermitted):
             hall.call(other, submission.write_at_counter, payload, found, None, None)
+
+
+def test_a_members_message_is_not_marked_as_typed_by_a_clerk(hall):
+    member = Actor(f"company:{uuid.uuid4()}", "web", act=str(uuid.uuid4()))
+    _, sent = hall.write(member)
+    assert "typed_by" not in hall.see(member, sent)["history"][0]
