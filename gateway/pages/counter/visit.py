@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import re
-from typing import Final
+from typing import Any, Final
 
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
-from gateway.catalogue_cache import Cards
+from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
@@ -70,11 +70,20 @@ def without_visit(response: Response, page: Page) -> Response:
     return response
 
 
+async def _suggested_services(page: Page) -> list[dict[str, Any]]:
+    district, channel = page.district.code, HALL_CHANNEL.name
+    if page.actor.is_company:
+        # most of the popular services are for persons only
+        search = ItemSearch(audience="organisation", online=True, channel=channel, cards=Cards(district))
+        return list((await page.items.search(search))["items"])
+    return list((await page.items.offered_at(channel, district))["popular"])
+
+
 async def _show(page: Page, filters: SearchFilters | None = None, *, status: int = 200, error: str = "") -> Response:
     todos = await page.call(cases.get_counter)
     district = page.district.code
     found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
-    services = found["items"] if found else (await page.items.offered_at(HALL_CHANNEL.name, district))["popular"]
+    services = found["items"] if found else await _suggested_services(page)
     params = page.request.query_params
     done = params.get("done", "")
     return page.render(

@@ -337,3 +337,12 @@ def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
     filing(rpc, gateway, wish="accept", _every_paper="1", seen="lease")
     [(*_, options)] = rpc.of("cases.submit_case")
     assert "lease" in options["seen"]
+
+
+def test_a_company_is_offered_services_for_companies() -> None:
+    token = make_token(sub="company:1", client_id="hall", channel="hall", act={"sub": "clerk-1"})
+    visit = {"access_token": token, "name": "好味餐饮", "ends_at": "2026-11-01T02:03:04+00:00"}
+    found = {"items": [{"code": "food", "name": {"zh-Hans": "食品许可"}}], "next": None}
+    rpc, gateway = serving(**{"identity.get_visit": visit, "cases.list_items": found})
+    assert "/hall/visit/items/food/form" in gateway.get("/hall/visit/").text
+    assert "organisation" in rpc.of("cases.list_items")[0]
