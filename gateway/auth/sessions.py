@@ -62,6 +62,9 @@ can use it."""
 APP_ACTING = "onehall_app_acting"
 ACTING_COOKIES = {"web": ACTING, "app": APP_ACTING}
 """By channel. The app has a cookie of its own, because people act only for companies there."""
+CHOSE_COMPANY = "onehall_company"
+"""The cookie that says that the visitor last chose a company, not a person. The id of an ended membership does not
+tell, and each has its own page for explaining the end."""
 WORK_COUNTS = "onehall_work"
 UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
@@ -79,6 +82,7 @@ SESSION_COOKIES = (
     MESSENGER,
     ACTING,
     APP_ACTING,
+    CHOSE_COMPANY,
     UNREAD,
     WORK_COUNTS,
     NEW_TEXT_SIZE,

@@ -26,7 +26,7 @@ from contracts.errors import (
 )
 from gateway import problems
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
-from gateway.auth.sessions import ACTING_COOKIES
+from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.files.multipart import EmptyForm
 from gateway.input_limits import MAX_DEPTH
 from gateway.problems import (
@@ -364,13 +364,14 @@ async def on_double_submit(request: Request, _: Exception) -> Response:
 
 
 async def on_mandate_changed(request: Request, error: Exception) -> Response:
-    """Redirect a visitor who no longer acts for the same person to the page of their mandates, which shows for whom
-    they act now. If the mandate has ended, delete its cookie."""
+    """Redirect a visitor who no longer acts for the same person to the page of their mandates or companies, which
+    shows for whom they act now. If the mandate has ended, delete its cookie."""
     channel = channel_for_path(request.url.path)
     if channel.name not in ACTING_COOKIES:
         return RedirectResponse(f"{channel.base}/", 303)
     recovery_id = await form_recovery.store(request, page_of(request))
-    path = "/account/mandates" if channel is WEB_CHANNEL else f"{channel.base}/account/companies"
+    is_family = channel is WEB_CHANNEL and not request.app.state.cookies.read(request, CHOSE_COMPANY)
+    path = "/account/mandates" if is_family else f"{channel.base}/account/companies"
     response = RedirectResponse(url_with_recovery(f"{path}?told={error.args[0]}", recovery_id), 303)
     if error.args[0] == "over":
         request.app.state.cookies.delete(response, ACTING_COOKIES[channel.name])

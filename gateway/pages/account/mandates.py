@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
-from gateway.auth.sessions import ACTING
+from gateway.auth.sessions import ACTING, CHOSE_COMPANY
 from gateway.catalogue_cache import ItemSearch
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
@@ -139,4 +139,5 @@ async def begin_acting(page: ThisPage, mandate: str) -> Response:
     next_url = local_path(page.request.query_params.get("next"))
     response = RedirectResponse(next_url if next_url.startswith("/cases/") else where, 303)
     page.cookies.set(response, ACTING, mandate)
+    page.cookies.delete(response, CHOSE_COMPANY)
     return response

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, StepUpRequired
-from gateway.auth.sessions import ACTING_COOKIES
+from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity, notify
 from gateway.web.page import Page, ThisPage, text_in
@@ -103,4 +103,6 @@ async def act_for_company(page: ThisPage, membership: str) -> Response:
         return after_change(page, "?told=over")
     response = RedirectResponse(local_path(page.request.query_params.get("next") or f"{base}/"), 303)
     page.cookies.set(response, ACTING_COOKIES[page.channel.name], membership)
+    if not base:
+        page.cookies.set(response, CHOSE_COMPANY, "1")
     return response
