@@ -2,7 +2,7 @@
 their children.
 
 It is the first name that the result states, or the one that the item names (`named_by`). Staff's lists and events name
-nobody.
+nobody. A company's case has the company's name instead of that of the member who filed it, who may have left.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from typing import Any, Final, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from contracts.actors import COMPANY_PREFIX, is_company
 from services.cases.case_number import is_case_number
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
@@ -23,11 +24,13 @@ MAX_NAME_LENGTH: Final = 100
 MAX_CASES: Final = 100
 
 
-def named(case: str = "cases") -> str:
+def named(case: str = "cases", owner: str = "") -> str:
     """Return the SQL expression for the name that a case has in lists. `case` is the alias of the table. The statement
-    needs the parameter `named_by` (`Catalogue.named_by`)."""
+    needs the parameter `named_by` (`Catalogue.named_by`). `owner` is the table with the applicant, if another."""
     answer = f"coalesce(CAST(:named_by AS jsonb) ->> {case}.item, CAST(:named_by AS jsonb) ->> '*')"
-    return f"left({case}.form ->> {answer}, {MAX_NAME_LENGTH})"
+    is_members = f"starts_with({owner or case}.applicant, '{COMPANY_PREFIX}') AND {answer} = 'full_name'"
+    company = f"CASE WHEN {is_members} THEN nullif({case}.form ->> 'company_name', '') END"
+    return f"left(coalesce({company}, {case}.form ->> {answer}), {MAX_NAME_LENGTH})"
 
 
 _LIST: Final = text(
@@ -83,7 +86,9 @@ class NamedForm(TypedDict):
 
 def named_view(tx: Transaction, case: Case, form: dict[str, Any]) -> NamedForm:
     """Return the form of a case, and whom it is about."""
-    answer = form.get(tx.item(case.item, case.item_version).named_by or "")
+    field = tx.item(case.item, case.item_version).named_by or ""
+    company = form.get("company_name") if field == "full_name" and is_company(case.applicant) else None
+    answer = company or form.get(field)
     return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}
 
 

@@ -33,7 +33,7 @@ _LIST: Final = Prepared(
         AND r.number IS NOT NULL AND (r.valid_until IS NULL OR r.valid_until >= CAST(:today AS date))
     )
     UNION ALL
-    SELECT NULL, p.item, j.number, 'waiting', j.submitted_at, NULL, {named("p")}
+    SELECT NULL, p.item, j.number, 'waiting', j.submitted_at, NULL, {named("p", "j")}
     FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
     WHERE j.applicant = :applicant AND p.item = ANY (CAST(:items AS text[])) AND p.form IS NOT NULL AND NOT EXISTS (
         SELECT FROM joint_parts need LEFT JOIN cases ON cases.number = need.number

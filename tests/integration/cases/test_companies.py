@@ -12,6 +12,7 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachments
 from services.cases.attachments.begin_upload import begin_attachment
+from services.cases.beneficiary_name import list_named, named_view
 from services.cases.casework import advisers, assignable_officers
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -55,7 +56,8 @@ SOURCE = GUIDE | {"applicant": ["company_name", "credit_code"], "result": RESULT
 LICENCE = {"name": "营业执照", "proofs": ["company-licence"], "keys": {"credit_code": "credit_code"}}
 IMPORTED = GUIDE | {"code": "imported", "generated": True, "documents": {"licence": LICENCE}}
 FORM = {"company_name": NAME, "credit_code": CODE}
-ITEMS = [ServiceItem(compile_item(each, each["code"], online=True)) for each in (SOURCE, IMPORTED)]
+PAPERLESS = GUIDE | {"code": "paperless", "generated": True}
+ITEMS = [ServiceItem(compile_item(each, each["code"], online=True)) for each in (SOURCE, IMPORTED, PAPERLESS)]
 CATALOGUE = Catalogue([*shipped().all(), *ITEMS])
 OFFICER = Actor("officer-1", "web", roles=("officer",), department="market-regulation", scopes=("cases",))
 
@@ -97,6 +99,16 @@ def test_a_handler_lists_only_the_cases_of_their_services(do, handler, number, i
     limited = replace(handler, mandate=Mandate(items=items))
     assert len(do(limited, lists.list_cases, None, 10)["items"]) == count
     assert len(do(limited, overview.list_by_state)["under_way"]["items"]) == count
+
+
+@pytest.mark.parametrize(("prefix", "expected"), [("company:", NAME), ("", A["name"])])
+def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expected):
+    actor = Actor(f"{prefix}{uuid.uuid4()}", "web", scopes=("cases",), act="a" if prefix else None, acr=2)
+    form = CATALOGUE.get("paperless").description["example"] | FORM | {"full_name": A["name"]}
+    filing = commands.prepare_filing(CATALOGUE, actor, Application("paperless", form))
+    number = do(actor, commands.submit_case, filing)["number"]
+    assert do(actor, list_named, [number]) == {number: expected}
+    assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form))["named"] == expected
 
 
 def test_a_new_form_has_nothing_of_a_colleague(do, handler, number):
