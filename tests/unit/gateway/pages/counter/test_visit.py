@@ -339,10 +339,22 @@ def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
     assert "lease" in options["seen"]
 
 
-def test_a_company_is_offered_services_for_companies() -> None:
+def company_visit() -> dict[str, str]:
     token = make_token(sub="company:1", client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    visit = {"access_token": token, "name": "好味餐饮", "ends_at": "2026-11-01T02:03:04+00:00"}
+    return {"access_token": token, "name": "好味餐饮", "ends_at": "2026-11-01T02:03:04+00:00"}
+
+
+def test_a_companys_receipt_does_not_ask_for_a_progress_code() -> None:
+    _, gateway = serving(**{"identity.get_visit": company_visit()})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt").text
+    receipt = page.partition("<article")[2].partition("</article>")[0]
+    assert "OH-1" in receipt
+    assert "/progress" not in receipt
+    assert "oh-qr__svg" not in receipt
+
+
+def test_a_company_is_offered_services_for_companies() -> None:
     found = {"items": [{"code": "food", "name": {"zh-Hans": "食品许可"}}], "next": None}
-    rpc, gateway = serving(**{"identity.get_visit": visit, "cases.list_items": found})
+    rpc, gateway = serving(**{"identity.get_visit": company_visit(), "cases.list_items": found})
     assert "/hall/visit/items/food/form" in gateway.get("/hall/visit/").text
     assert "organisation" in rpc.of("cases.list_items")[0]
