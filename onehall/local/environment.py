@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from contracts import broker_accounts
 from contracts.topology import SERVICES
 from onehall.local import demo_switch
-from onehall.local.fakes import evidence_registries, population_registry, seal_service, sms_provider
+from onehall.local.fakes import company_registry, evidence_registries, population_registry, seal_service, sms_provider
 from onehall.local.state import State
 
 HOST = "127.0.0.1"
@@ -161,7 +161,7 @@ def make_environment(
         "ONEHALL_LETTERS": "true",
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
-        "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
+        "ONEHALL_COMPANY_REGISTRY_CLIENT_SECRET": company_registry.CLIENT_SECRET,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
         "ONEHALL_SEAL_SECRET": seal_service.SECRET,
         # Authlib refuses OAuth over plain HTTP without this variable. It is set only for a local platform, where
@@ -170,7 +170,7 @@ def make_environment(
     }
     if uses_private_registry(given):
         # one process serves both fake registers
-        environment["ONEHALL_COMPANY_REGISTRY_URL"] = environment["ONEHALL_REGISTRY_URL"]
+        environment["ONEHALL_COMPANY_REGISTRY_URL"] = environment["ONEHALL_REGISTRY_URL"] + company_registry.PATH
     if uses_private_sms(given):
         environment |= sms_provider.SETTINGS | {"ONEHALL_SMS_URL": f"http://{HOST}:{ports['sms']}"}
     environment |= _broker_urls(ports, secret, given) | _service_urls(ports, secret)

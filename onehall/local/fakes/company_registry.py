@@ -10,6 +10,9 @@ from dataclasses import dataclass
 from onehall.local.fakes.evidence_registries import LICENCES_SECRET, EvidenceRegister, Response, provided
 from services.identity import demo
 
+PATH = "/companies"
+CLIENT_SECRET = "onehall-demo-companies"  # noqa: S105 (known to all, and good here only)
+
 
 @dataclass
 class Entry:

@@ -86,6 +86,7 @@ class Register:
 
     def __post_init__(self) -> None:
         self._tokens = Tokens(self.secret, self.now)
+        self._company_tokens = Tokens(company_registry.CLIENT_SECRET, self.now)
         self._tokens_of = {path: Tokens(other.secret, self.now) for path, other in self.others.items()}
 
     @property
@@ -97,8 +98,11 @@ class Register:
             return self._tokens.issue(authorization, body)
         if path == "/v1/identity-checks":
             return self._check(authorization, body)
-        if path == "/v1/company-checks":
-            return company_registry.check(self.companies, body) if self._tokens.is_token(authorization) else _UNKNOWN
+        if path == f"{company_registry.PATH}/oauth/token":
+            return self._company_tokens.issue(authorization, body)
+        if path == f"{company_registry.PATH}/v1/company-checks":
+            known = self._company_tokens.is_token(authorization)
+            return company_registry.check(self.companies, body) if known else _UNKNOWN
         for prefix, other in self.others.items():
             if path == f"{prefix}/oauth/token":
                 return self._tokens_of[prefix].issue(authorization, body)

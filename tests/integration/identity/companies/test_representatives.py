@@ -19,7 +19,7 @@ from contracts.errors import (
 )
 from contracts.release import VERSION
 from onehall.local.fakes import population_registry as fake
-from onehall.local.fakes.company_registry import Entry
+from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from services.identity.companies import members
 from services.identity.notices.population_registry_lookup import check_person
 from services.identity.persons import company_checks
@@ -37,7 +37,7 @@ def register():
     register = fake.Register()
     with fake.make_server("127.0.0.1", 0, register) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        register.access = RegistryAccess(f"http://127.0.0.1:{server.server_port}", fake.CLIENT_ID, fake.CLIENT_SECRET)
+        register.access = RegistryAccess(f"http://127.0.0.1:{server.server_port}{PATH}", fake.CLIENT_ID, CLIENT_SECRET)
         yield register
         server.shutdown()
 
