@@ -136,7 +136,7 @@ async def _principals(page: Page | None) -> list[dict[str, str]]:
         return []
     in_use, back = page.cookies.read(page.request, ACTING_COOKIES[page.channel.name]), quote(path, safe="")
     companies = [
-        {"name": each["name"], "address": f"{base}/account/companies/{each['id']}/act?next={back}"}
+        {"name": each["name"], "address": f"{base}/account/companies/{each['id']}/act?next={back}", "kind": "company"}
         for each in page.visitor.memberships
         if each["id"] != in_use
     ]

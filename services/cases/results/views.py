@@ -42,6 +42,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
         "named": content.named,
         "code": content.code,
         "reason": _reason(result, content),
+        **_company_view(result, content, item),
     }
 
 
@@ -127,6 +128,7 @@ def verified_view(
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # a gateway of the previous release reads this field
         "end_reason": None,
+        **_company_view(result, content, item),
     }
 
 
@@ -187,6 +189,10 @@ def _name(result: Result, item: ServiceItem) -> dict[str, str]:
 
 def _time(at: datetime | None) -> str | None:
     return time_view(at) if at else None
+
+
+def _company_view(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
+    return {"company_name": name} if (name := _company_name(result, content, item)) else {}
 
 
 def _company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
