@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
-from services.cases import store, validation
+from services.cases import handler_id_number, store, validation
 from services.cases.casework import (
     applicant_step_reminders,
     applicant_version_conflicts,
@@ -62,6 +62,7 @@ def act_on_case(
     parsed = action_details.read(details)
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
+    form = _unmasked(tx, item, case, form)
     assignable_officers.remember(tx)
     unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
     if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
@@ -112,6 +113,12 @@ def act_on_case(
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
     return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
+
+
+def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
+    if isinstance(form, dict) and (masked := handler_id_number.masked_fields(tx, item)):
+        return handler_id_number.unmask(masked, form, store.load_form(tx.session, case.number))
+    return form
 
 
 def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected: object) -> dict[str, Any]:

@@ -17,7 +17,7 @@ from contracts import access
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
-from services.cases import access_log, draft_access, validation
+from services.cases import access_log, draft_access, handler_id_number, validation
 from services.cases.application_payload import Application
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.drafts import domain, store
@@ -62,7 +62,12 @@ def save_draft(
     before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
     draft = before or _begin(tx, draft_id, item, base)
     _require_mine(tx.actor, draft)
-    validator = tx.item(draft.item, draft.item_version).validator
+    offered = tx.item(draft.item, draft.item_version)
+    validator = offered.validator
+    if masked := handler_id_number.masked_fields(tx, offered):
+        # a page that is out of date sends the number that was there before
+        for stored in (draft.answers, {name: entry.before for name, entry in draft.entries.items()}):
+            values = handler_id_number.unmask(masked, values, stored)
     known = draft.revision if base is None else base
     values = split(values, validator, draft, known, save_id)
     if is_strict and domain.has_unseen_changes(draft, known, save_id):
@@ -71,7 +76,7 @@ def save_draft(
     require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)
-    return saved_view(merge, tx, known)
+    return saved_view(merge, tx, known, require_object(changes))
 
 
 def begin_draft(

@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.case_responses import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
-from services.cases import validation
+from contracts.typed_forms import as_meant
+from services.cases import handler_id_number, validation
 from services.cases.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
@@ -38,7 +39,9 @@ def listed_view(draft: Any, tx: Transaction) -> DraftSummary:
 def named_in(tx: Transaction, draft_id: str, item: str, content: bytes) -> str | None:
     """Return whom a draft is about, if that was answered already. `content` is encrypted."""
     field = tx.catalogue.get(item).named_by if item in tx.catalogue else None
-    answer = store.answer_in(tx.ciphers.drafts, draft_id, content, field) if field else None
+    is_members = tx.actor.is_company and field == "full_name"
+    company = store.answer_in(tx.ciphers.drafts, draft_id, content, "company_name") if is_members else None
+    answer = company or (store.answer_in(tx.ciphers.drafts, draft_id, content, field) if field else None)
     return answer[:MAX_NAME_LENGTH] if isinstance(answer, str) and answer else None
 
 
@@ -50,9 +53,10 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     whose field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
     filled in automatically, and not changed since, to the source of their value.
     """
+    masked = handler_id_number.masked_fields(tx, tx.item(draft.item, draft.item_version))
     return {
         **listed_view(draft, tx),
-        "form": _with_computed(draft, tx),
+        "form": handler_id_number.mask(masked, _with_computed(draft, tx)),
         "sources": draft.sources,
         "left_over": dict(draft.left_over),
         "is_lost": draft.is_lost,
@@ -60,12 +64,25 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     }
 
 
-def saved_view(merge: Merge, tx: Transaction, base: int) -> SavedDraft:
+def saved_view(merge: Merge, tx: Transaction, base: int, sent: dict[str, Any]) -> SavedDraft:
     """Return the result of a save. `conflicts` were not saved. `changed` are the values that others have saved since
     `base`."""
     draft = merge.draft
+    item = tx.item(draft.item, draft.item_version)
+    masked = handler_id_number.masked_fields(tx, item)
+    typed = {name: as_meant(item.form.questions[name].schema, sent.get(name)) for name in masked}
+
+    def shown(answers: dict[str, Any]) -> dict[str, Any]:
+        # a page would replace a number that is being typed by its mask
+        return handler_id_number.mask([name for name in masked if answers.get(name) != typed[name]], answers)
+
     conflicts: list[DraftConflict] = [
-        {"field": each.field, "stands": each.stands, "refused": each.refused, "channel": each.channel}
+        {
+            "field": each.field,
+            "stands": shown({each.field: each.stands})[each.field],
+            "refused": shown({each.field: each.refused})[each.field],
+            "channel": each.channel,
+        }
         for each in merge.conflicts
     ]
     conflicting = {each.field for each in merge.conflicts}
@@ -76,10 +93,10 @@ def saved_view(merge: Merge, tx: Transaction, base: int) -> SavedDraft:
     }
     return {
         **listed_view(draft, tx),
-        "form": _with_computed(draft, tx),
+        "form": shown(_with_computed(draft, tx)),
         "sources": draft.sources,
         "conflicts": conflicts,
-        "changed": changed,
+        "changed": shown(changed),
     }
 
 

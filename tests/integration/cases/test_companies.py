@@ -18,7 +18,7 @@ from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
-from services.cases.drafts.queries import get_draft
+from services.cases.drafts.queries import get_draft, list_drafts
 from services.cases.drafts.renewal import renew_certificate
 from services.cases.evidence import consent
 from services.cases.evidence.domain import Source
@@ -111,6 +111,26 @@ def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expe
     assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form))["named"] == expected
 
 
+def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(do, handler):
+    draft, whole = str(uuid.uuid4()), A["documents"][0][1]
+    do(replace(handler, act="a"), drafts.begin_draft, draft, "paperless", A, {})
+    assert [each["named"] for each in do(handler, list_drafts)["items"]] == [NAME]
+    shown = do(handler, get_draft, draft)["draft"]
+    saved = do(handler, drafts.save_draft, draft, None, shown["form"], 0)
+    number = do(handler, commands.submit_draft, draft)["number"]
+    do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
+    case, file = do(handler, queries.get_case, number), do(handler, queries.get_case_file, number)
+    assert whole not in str([shown, saved, case, file | {"item": None}])
+    do(handler, commands.act_on_case, number, "correct", form=case["form"])
+    assert do(OFFICER, queries.get_case, number)["form"]["id_number"] == whole
+
+
+def test_a_number_that_is_being_typed_comes_back_as_it_is(do, handler):
+    draft, typed = str(uuid.uuid4()), {"id_number": "44052418"}
+    do(replace(handler, act="a"), drafts.begin_draft, draft, "food", A, {})
+    assert do(handler, drafts.save_draft, draft, None, typed, 1)["changed"] == typed
+
+
 def test_a_new_form_has_nothing_of_a_colleague(do, handler, number):
     assert do(handler, get_known_answers, "food", B)["answers"] == FORM
 
@@ -158,6 +178,8 @@ def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handle
         do(OFFICER, commands.act_or_decide, case, "accept_and_approve")
         verified = do(person, verify, ResultKeys("k" * 43), do(actor, get_result, case)["code"])
         assert (verified["holder"] == NAME) is actor.is_company
+        for view in (verified, do(actor, get_result, case)):
+            assert view.get("company_name") == (NAME if actor.is_company else None)
 
 
 def test_a_renewal_has_the_companys_new_name_and_nothing_of_a_colleague(do, handler, number):
