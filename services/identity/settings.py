@@ -40,7 +40,7 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
     )
     company_registry_url: str | None = Field(
         default=None,
-        pattern=r"^https?://[^/]+$",
+        pattern=r"^https?://\S+$",
         description=(
             "the URL of the company register (`https://host`). Without it, only clerks confirm who represents a "
             "[company](docs/operate/run/companies.md)"
