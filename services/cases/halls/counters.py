@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, select, text
 
+from chassis.db.pipelining import with_next
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from contracts.tickets import MAX_COUNTER, QueuedTicket, QueueView
@@ -19,6 +20,10 @@ from services.cases.halls.tickets import can_return, lock_today, require_clerk
 from services.cases.transaction import Transaction
 
 MAX_UPCOMING: Final = 10
+_OWN = select(counters).where(text("hall = :hall AND day = :day AND clerk = :clerk"))
+_SEAT = with_next(
+    text("UPDATE counters SET ticket = CAST(:ticket AS uuid) WHERE hall = :hall AND day = :day AND number = :number")
+)
 _OPEN_DRAFT = text(
     "SELECT true FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant AND expires_at > :now"
 )
@@ -145,8 +150,7 @@ def _lock(tx: Transaction) -> tuple[Day, Row[Any], Ticket | None]:
 
 
 def _counter_of(tx: Transaction) -> Row[Any] | None:
-    own = select(counters).filter_by(hall=tx.actor.hall, day=day_of(tx.now), clerk=tx.actor.hand)
-    return tx.session.execute(own).first()
+    return tx.session.execute(_OWN, {"hall": tx.actor.hall, "day": day_of(tx.now), "clerk": tx.actor.hand}).first()
 
 
 def _ticket_at(tx: Transaction, counter: Row[Any] | None) -> Ticket | None:
@@ -154,8 +158,7 @@ def _ticket_at(tx: Transaction, counter: Row[Any] | None) -> Ticket | None:
 
 
 def _seat(tx: Transaction, counter: Row[Any], ticket: str | None) -> None:
-    this = counters.update().filter_by(hall=counter.hall, day=counter.day, number=counter.number)
-    tx.session.execute(this.values(ticket=ticket))
+    tx.session.execute(_SEAT, {"hall": counter.hall, "day": counter.day, "number": counter.number, "ticket": ticket})
 
 
 def _listed(ticket: Ticket) -> QueuedTicket:

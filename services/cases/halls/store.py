@@ -18,13 +18,15 @@ from sqlalchemy import (
     Table,
     Text,
     Uuid,
-    func,
+    bindparam,
     select,
+    text,
 )
-from sqlalchemy.dialects.postgresql import ARRAY, JSONB, insert
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
+from chassis.db.pipelining import with_next
 from chassis.domain.working_days import start_of
 
 DAY_END: Final = "hall-day-end"
@@ -110,11 +112,31 @@ class Ticket:
     revision: int = 0
 
 
-_LOCK = (
-    insert(hall_days)
-    .on_conflict_do_update(index_elements=["hall", "day"], set_={"version": hall_days.c.version + 1})
-    .returning(hall_days)
+# "Next" and every phone's poll run these. Building a statement takes longer than running it, so they are built once.
+_OF_DAY: Final = "hall = :hall AND day = :day"
+_WAITING: Final = f"FROM tickets WHERE {_OF_DAY} AND state = 'waiting'"
+_MAY_OVERTAKE: Final = "priority OR starts_at IS NOT NULL"
+_LOCK = text(
+    "INSERT INTO hall_days (hall, day) VALUES (:hall, :day)"
+    " ON CONFLICT (hall, day) DO UPDATE SET version = hall_days.version + 1"
+    " RETURNING hall, day, version, numbers, calls, closed"
 )
+_CALLS = select(hall_days.c.calls).where(text(_OF_DAY))
+_GET = select(tickets).where(tickets.c.id == bindparam("ticket"))
+_CHANGE = tickets.update().where(tickets.c.id == bindparam("ticket"))
+_NOT_BEHIND = text(
+    f"SELECT CAST(id AS text), number, priority, starts_at, arrived_at {_WAITING}"
+    f" AND line = :line AND (arrived_at <= :arrived_at OR {_MAY_OVERTAKE})"
+)
+_FRONT = select(tickets).where(
+    text(
+        "id = ANY(ARRAY(SELECT id FROM ("  # noqa: S608 (made of constants)
+        f"SELECT id, {_MAY_OVERTAKE} OR rank() OVER (PARTITION BY line ORDER BY arrived_at, number) <= :calls"
+        f" AS is_near {_WAITING}) AS waiting WHERE is_near))"
+    )
+)
+_STAFFED = text("SELECT count(*) FROM counters WHERE hall = :hall AND day = :day AND :line = ANY(lines)")
+_COUNT = text(f"SELECT line, count(*) {_WAITING} GROUP BY line")
 
 
 def lock_day(session: Session, hall: str, day: date) -> Day:
@@ -128,11 +150,11 @@ def lock_day(session: Session, hall: str, day: date) -> Day:
 
 def save_counts(session: Session, day: Day) -> None:
     this_day = hall_days.update().filter_by(hall=day.hall, day=day.day)
-    session.execute(this_day.values(numbers=day.numbers, calls=day.calls))
+    session.execute(with_next(this_day.values(numbers=day.numbers, calls=day.calls)))
 
 
 def calls_of(session: Session, hall: str, day: date) -> dict[str, int]:
-    return session.execute(select(hall_days.c.calls).filter_by(hall=hall, day=day)).scalar() or {}
+    return session.execute(_CALLS, {"hall": hall, "day": day}).scalar() or {}
 
 
 def add(session: Session, ticket: Ticket) -> Ticket:
@@ -141,7 +163,7 @@ def add(session: Session, ticket: Ticket) -> Ticket:
 
 
 def change(session: Session, ticket: Ticket, **values: Any) -> Ticket:
-    session.execute(tickets.update().filter_by(id=ticket.id).values(values))
+    session.execute(_CHANGE, {"ticket": ticket.id, **values})
     return replace(ticket, **values)
 
 
@@ -154,7 +176,8 @@ def get(session: Session, ticket: str) -> Ticket | None:
         key = str(uuid.UUID(ticket))
     except ValueError:
         return None
-    return next(iter(find(session, tickets.c.id == key)), None)
+    row = session.execute(_GET, {"ticket": key}).first()
+    return Ticket(**row._asdict()) if row else None
 
 
 def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]:
@@ -163,25 +186,23 @@ def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]
 
 
 def waiting_beside(session: Session, ticket: Ticket) -> list[Ticket]:
-    """Return who waits in the ticket's line. Every phone polls this, so only what decides their order is read."""
-    same: dict[str, Any] = {"hall": ticket.hall, "day": ticket.day, "line": ticket.line, "state": "waiting"}
-    columns = select(tickets.c.id.cast(Text), *tickets.c["number", "priority", "starts_at", "arrived_at"])
+    """Return the ticket and all in its line who may be called before it, with only the fields that decide the order."""
+    same: dict[str, Any] = {"hall": ticket.hall, "day": ticket.day, "line": ticket.line}
+    rows = session.execute(_NOT_BEHIND, same | {"arrived_at": ticket.arrived_at}).all()
     return [
-        Ticket(id=key, number=number, priority=priority, starts_at=starts_at, arrived_at=arrived_at, **same)
-        for key, number, priority, starts_at, arrived_at in session.execute(columns.filter_by(**same)).all()
+        Ticket(id=key, state="waiting", number=number, priority=priority, starts_at=starts, arrived_at=arrived, **same)
+        for key, number, priority, starts, arrived in rows
     ]
 
 
 def front_of_lines(session: Session, hall: str, day: date, calls: int) -> list[Ticket]:
     """Return all whom the next `calls` can reach: the first arrivals of each line, and whoever may overtake them."""
-    place = func.rank().over(partition_by=tickets.c.line, order_by=tickets.c["arrived_at", "number"])
-    may_overtake = tickets.c.priority | tickets.c.starts_at.is_not(None)
-    marked = select(tickets, ((place <= calls) | may_overtake).label("is_near"))
-    waiting = marked.filter_by(hall=hall, day=day, state="waiting").subquery()
-    near = select(*(waiting.c[column.name] for column in tickets.c)).where(waiting.c.is_near)
-    return [Ticket(**row) for row in session.execute(near).mappings()]
+    return [Ticket(**row._asdict()) for row in session.execute(_FRONT, {"hall": hall, "day": day, "calls": calls})]
 
 
 def count_waiting(session: Session, hall: str, day: date) -> dict[str, int]:
-    waiting = select(tickets.c.line, func.count()).filter_by(hall=hall, day=day, state="waiting")
-    return {row[0]: row[1] for row in session.execute(waiting.group_by(tickets.c.line))}
+    return {row[0]: row[1] for row in session.execute(_COUNT, {"hall": hall, "day": day})}
+
+
+def count_staffed(session: Session, hall: str, day: date, line: str) -> int:
+    return int(session.execute(_STAFFED, {"hall": hall, "day": day, "line": line}).scalar_one())

@@ -6,8 +6,6 @@ import math
 from datetime import timedelta
 from typing import Any, Final
 
-from sqlalchemy import func, select
-
 from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
 from contracts import typed
@@ -131,8 +129,7 @@ def view(tx: Transaction, ticket: Ticket) -> TicketView:
         waiting = store.waiting_beside(tx.session, ticket)
         order = in_calling_order(waiting, tx.now, store.calls_of(tx.session, hall.code, ticket.day).get(ticket.line, 0))
         ahead = next((place for place, each in enumerate(order) if each.id == ticket.id), 0)
-        of_day = select(func.count()).select_from(store.counters).filter_by(hall=hall.code, day=ticket.day)
-        staffed = tx.session.execute(of_day.where(store.counters.c.lines.contains([ticket.line]))).scalar()
+        staffed = store.count_staffed(tx.session, hall.code, ticket.day, ticket.line)
         minutes = math.ceil(
             ahead * hall.lines[ticket.line]["minutes"] / lines.counters_of(hall, hall.lines[ticket.line], staffed)
         )
