@@ -21,7 +21,7 @@ from cli.common.settings_and_databases import cases_database, identity_database
 from contracts.actors import Actor
 from contracts.city import Directory
 from contracts.errors import ServiceUnavailable
-from contracts.item_opening import DepartmentItem
+from contracts.responses.item_opening import DepartmentItem
 from services.cases.catalogue import cache
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -15,7 +15,7 @@ from cli.common.progress import Progress
 from cli.common.settings_and_databases import identity_database
 from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from contracts.errors import TextChanged
-from contracts.staff_import import StaffImportResult, StaffRow
+from contracts.responses.staff_import import StaffImportResult, StaffRow
 from gateway.city_workbook import importing, tasks
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of

@@ -12,7 +12,7 @@ from cli.common import existence_checks
 from cli.common.identity_context import identity_call, vault
 from cli.common.settings_and_databases import operator_settings
 from contracts.errors import NotFound
-from contracts.staff_invitations import MAX_SLIPS, Slip
+from contracts.responses.staff_invitations import MAX_SLIPS, Slip
 from services.identity.accounts.domain import LOCALES
 from services.identity.staff import invitations, queries
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any, Final, Protocol
 
 from contracts.city import ChangeResult, CitySource, DirectoryChange, EntryError, InUse
-from contracts.staff_import import StaffDifference, StaffImportResult, StaffRow
+from contracts.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 from gateway.city_workbook import tasks
 from gateway.city_workbook.plan import Message, Plan, cell_of, message
 

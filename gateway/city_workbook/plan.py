@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final, NotRequired, TypedDict
 
 from contracts.city import Directory, empty_directory
-from contracts.staff_import import StaffRow
+from contracts.responses.staff_import import StaffRow
 
 _MAX_QUOTED: Final = 80
 

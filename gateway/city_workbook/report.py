@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain import directory_errors
-from contracts.staff_import import MAX_ROWS, StaffDifference
+from contracts.responses.staff_import import MAX_ROWS, StaffDifference
 from gateway.city_workbook import layout
 from gateway.city_workbook.importing import DIRECTORY_RULE, Review
 from gateway.city_workbook.plan import Difference, Message, Plan

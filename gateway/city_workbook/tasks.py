@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import IO
 
 from contracts.city import CitySource, Directory, InUse
-from contracts.staff_import import ListedStaff
+from contracts.responses.staff_import import ListedStaff
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.plan import Plan, empty_plan, message
 from gateway.files import sandbox_runner, zip_validation

@@ -10,7 +10,7 @@ import xlsxwriter
 from xlsxwriter.utility import xl_col_to_name
 
 from contracts.city import Directory
-from contracts.staff_import import ListedStaff
+from contracts.responses.staff_import import ListedStaff
 from gateway.city_workbook import layout, values
 from gateway.city_workbook.layout import LAYOUTS, Layout
 from gateway.city_workbook.names import Entry, Names, name_of

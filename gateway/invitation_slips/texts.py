@@ -11,7 +11,7 @@ from typing import Any, Final
 import segno
 
 from chassis.util import clock
-from contracts.staff_invitations import Slip
+from contracts.responses.staff_invitations import Slip
 from gateway import city
 from gateway.certificates.texts import script_of
 from gateway.i18n import Catalogue

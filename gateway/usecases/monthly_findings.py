@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 from urllib.parse import urlencode
 
-from contracts.hall_board import LongWaits
+from contracts.responses.hall_board import LongWaits
 from gateway import city
 from gateway.i18n import Catalogue
 

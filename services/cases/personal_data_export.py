@@ -10,7 +10,7 @@ from chassis.domain.case_responses import HistoryEntry
 from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from contracts.tickets import OwnTicket
+from contracts.responses.tickets import OwnTicket
 from services.cases import store
 from services.cases.case_number import is_case_number
 from services.cases.drafts import store as draft_store

@@ -18,7 +18,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
-from contracts.readiness import CatalogueReadiness
+from contracts.responses.readiness import CatalogueReadiness
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound
-from contracts.staff_invitations import MAX_SLIPS
+from contracts.responses.staff_invitations import MAX_SLIPS
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head

@@ -18,7 +18,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.util import clock
 from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
-from contracts.staff_import import StaffImportResult, StaffRow
+from contracts.responses.staff_import import StaffImportResult, StaffRow
 from gateway import city
 from gateway.city_workbook import importing, tasks
 from gateway.city_workbook.importing import Review

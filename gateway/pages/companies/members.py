@@ -8,8 +8,8 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.companies import HANDLER, MAX_ITEMS
 from contracts.errors import InvalidInput, NotFound, NotPermitted
+from contracts.responses.companies import HANDLER, MAX_ITEMS
 from gateway.auth.sessions import ACTING_COOKIES
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries

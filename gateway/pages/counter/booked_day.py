@@ -6,9 +6,9 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts import typed
-from contracts.bookings import CODE_DIGITS, DAYS_AHEAD
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from contracts.tickets import TicketView
+from contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD
+from contracts.responses.tickets import TicketView
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
 from gateway.rpc_methods import cases, identity

@@ -10,8 +10,8 @@ from fastapi import APIRouter, HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
-from contracts.item_editing import Status
-from contracts.item_opening import State
+from contracts.responses.item_editing import Status
+from contracts.responses.item_opening import State
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText

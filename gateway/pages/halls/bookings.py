@@ -8,8 +8,8 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail
 from contracts.errors import ActionNotAllowed, InvalidInput
+from contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail
 from gateway import city
 from gateway.pages.halls.calendar_file import calendar_file
 from gateway.rpc_methods import cases, identity

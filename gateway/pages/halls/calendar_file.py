@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 from typing import Final
 
 from chassis.util import clock
-from contracts.bookings import BookingDetail
 from contracts.city import Hall
+from contracts.responses.bookings import BookingDetail
 from gateway.i18n import Catalogue
 
 _FOLD_AFTER: Final = 18

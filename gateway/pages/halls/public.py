@@ -12,7 +12,7 @@ from chassis.domain.opening_hours import format_clauses
 from chassis.domain.working_days import day_of
 from contracts.city import Hall
 from contracts.errors import ServiceUnavailable
-from contracts.hall_board import HallWaits
+from contracts.responses.hall_board import HallWaits
 from gateway import city
 from gateway.cache import TimedCache
 from gateway.pages.halls.hours_text import days_text, status_text

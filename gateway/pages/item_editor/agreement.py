@@ -6,7 +6,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TextChanged
-from contracts.item_review import MAX_REASON
+from contracts.responses.item_review import MAX_REASON
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in

@@ -9,7 +9,7 @@ from typing import Any, Final, Literal
 
 import yaml
 
-from contracts.item_editing import ItemDraft, new_code
+from contracts.responses.item_editing import ItemDraft, new_code
 from gateway.i18n import DEFAULT, Catalogue
 
 Path = tuple[str | int, ...]

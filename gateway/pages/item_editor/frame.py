@@ -13,7 +13,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, NotPermitted, TextChanged
-from contracts.item_editing import ItemDraft
+from contracts.responses.item_editing import ItemDraft
 from gateway.pages.item_editor.binding import BoundForm, Outcome
 from gateway.pages.item_editor.fields import Card, Editing, Refused, chinese
 from gateway.rpc_methods import cases

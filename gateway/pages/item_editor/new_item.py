@@ -8,7 +8,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
-from contracts.item_editing import BUNDLE
+from contracts.responses.item_editing import BUNDLE
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from contracts.item_bundles import MAX_PARTS, Bundle, BundleEntry, BundlePart
+from contracts.responses.item_bundles import MAX_PARTS, Bundle, BundleEntry, BundlePart
 from gateway.pages.item_editor import frame
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 

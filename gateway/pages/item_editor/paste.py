@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from difflib import SequenceMatcher
 from typing import Any, Final
 
-from contracts.item_editing import new_code
+from contracts.responses.item_editing import new_code
 from gateway.pages.item_editor.fields import chinese, reworded
 
 _BOXES: Final = "□☐☑○◯"

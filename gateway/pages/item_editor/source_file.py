@@ -10,7 +10,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TextChanged
-from contracts.item_editing import MAX_BYTES
+from contracts.responses.item_editing import MAX_BYTES
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
 from gateway.pages.item_editor import frame

@@ -7,7 +7,7 @@ from collections import Counter
 from chassis.db.database import Session
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from contracts.readiness import CatalogueReadiness
+from contracts.responses.readiness import CatalogueReadiness
 from services.cases.catalogue import store
 from services.cases.catalogue.model import Catalogue
 

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
 from contracts.errors import InvalidInput, NotFound
-from contracts.tickets import TicketView
+from contracts.responses.tickets import TicketView
 from services.cases.halls import bookings, store, tickets
 from services.cases.transaction import Transaction
 

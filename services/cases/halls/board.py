@@ -10,8 +10,8 @@ from sqlalchemy import text
 from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
 from contracts.errors import NotFound
-from contracts.hall_board import Board, BoardCall, LineWait
-from contracts.tickets import TicketView
+from contracts.responses.hall_board import Board, BoardCall, LineWait
+from contracts.responses.tickets import TicketView
 from services.cases.halls import lines, store, tickets
 from services.cases.transaction import Transaction
 

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import select
 
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.bookings import BookedDay, BookedDocument, Booking, BookingDetail
 from contracts.errors import InvalidInput, NotFound
+from contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
 from services.cases import draft_access
 from services.cases import store as cases
 from services.cases.case_number import is_case_number

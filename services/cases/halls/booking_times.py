@@ -10,8 +10,8 @@ from sqlalchemy import select
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.bookings import DAYS_AHEAD, FreeTimes
 from contracts.city import Line, serves
+from contracts.responses.bookings import DAYS_AHEAD, FreeTimes
 from services.cases.catalogue.model import ServiceItem
 from services.cases.halls import lines
 from services.cases.halls.store import hall_days, tickets

@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from chassis.domain.working_days import day_of
-from contracts.bookings import CODE_DIGITS, MAX_OPEN
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
 from services.cases.drafts import store as drafts
 from services.cases.drafts.domain import REMINDED_BEFORE
 from services.cases.drafts.queries import load_draft

@@ -11,7 +11,7 @@ from sqlalchemy import Row, select, text
 from chassis.db.pipelining import with_next
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from contracts.tickets import MAX_COUNTER, QueuedTicket, QueueView
+from contracts.responses.tickets import MAX_COUNTER, QueuedTicket, QueueView
 from services.cases.halls import notices, store
 from services.cases.halls.lines import require_line
 from services.cases.halls.order import in_calling_order

@@ -10,8 +10,8 @@ from chassis.db import rate_limits
 from chassis.domain.working_days import day_of
 from contracts import typed
 from contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
-from contracts.hall_board import BookedTime
-from contracts.tickets import TicketView
+from contracts.responses.hall_board import BookedTime
+from contracts.responses.tickets import TicketView
 from services.cases.halls import lines, notices, store, tickets
 from services.cases.results.rate_limits import too_many
 from services.cases.transaction import Transaction

@@ -11,8 +11,8 @@ from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
 from contracts.city import serves
 from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
 from contracts.regions import significant
+from contracts.responses.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
 from services.cases.halls import board, lines
 from services.cases.transaction import Transaction
 

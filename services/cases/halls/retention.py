@@ -9,7 +9,7 @@ from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import start_of
-from contracts.tickets import OwnTicket
+from contracts.responses.tickets import OwnTicket
 from services.cases.halls import notices, store
 from services.cases.halls.store import counters, tickets
 

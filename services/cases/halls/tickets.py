@@ -10,7 +10,7 @@ from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
 from contracts import typed
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.tickets import TicketView
+from contracts.responses.tickets import TicketView
 from services.cases.halls import lines, store
 from services.cases.halls.order import in_calling_order
 from services.cases.halls.store import Day, Ticket

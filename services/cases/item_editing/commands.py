@@ -6,8 +6,8 @@ from dataclasses import replace
 from typing import Final
 
 from contracts.errors import TextChanged
-from contracts.item_editing import ItemDraft, Source
 from contracts.regions import is_competent
+from contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing import access, limits, queries, store
 from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal

@@ -6,7 +6,7 @@ import re
 from typing import Any, Final
 
 from contracts.errors import InvalidInput
-from contracts.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
+from contracts.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.validation import field_error, require_storable
 

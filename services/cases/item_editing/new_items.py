@@ -6,8 +6,8 @@ from functools import cache
 from typing import Final
 
 from contracts.errors import InvalidInput, NotFound
-from contracts.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from contracts.regions import is_competent
+from contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region

@@ -7,7 +7,7 @@ from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.case_responses import CaseFile
 from contracts.errors import Fault, InvalidInput
-from contracts.item_editing import Problem, Source
+from contracts.responses.item_editing import Problem, Source
 from services.cases import filing, validation
 from services.cases import queries as case_queries
 from services.cases.case_number import filing_day

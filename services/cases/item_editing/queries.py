@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contracts.errors import NotFound
-from contracts.item_editing import ItemDraft
+from contracts.responses.item_editing import ItemDraft
 from services.cases.catalogue import document_kinds, imported_guides
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import split_by_region

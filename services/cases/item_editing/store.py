@@ -11,7 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.item_editing import Source, Status
+from contracts.responses.item_editing import Source, Status
 from services.cases.catalogue.source.compiler import split_by_region
 
 MAX_UNDO_STEPS: Final = 100

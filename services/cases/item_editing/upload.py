@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from contracts.errors import InvalidInput
-from contracts.item_editing import Source
+from contracts.responses.item_editing import Source
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.source import checks, files

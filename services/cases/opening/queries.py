@@ -13,8 +13,8 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from contracts.item_opening import DepartmentItem, DepartmentItems, State
 from contracts.regions import is_competent
+from contracts.responses.item_opening import DepartmentItem, DepartmentItems, State
 from services.cases.catalogue import store
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import missing_to_open, split_by_region

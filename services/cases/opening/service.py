@@ -7,7 +7,7 @@ from typing import Final
 
 from chassis.runtime.rpc import rpc
 from contracts.errors import InvalidInput, NotFound
-from contracts.item_opening import ItemsChanged
+from contracts.responses.item_opening import ItemsChanged
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.opening import commands, queries

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from contracts import typed
 from contracts.actors import MANDATE
-from contracts.companies import HANDLER, MANAGER, MAX_ADDRESS, MAX_ITEMS, MAX_NAME, REPRESENTATIVE
 from contracts.credit_codes import credit_code
 from contracts.errors import Fault, InvalidInput
 from contracts.filters import is_part
+from contracts.responses.companies import HANDLER, MANAGER, MAX_ADDRESS, MAX_ITEMS, MAX_NAME, REPRESENTATIVE
 from services.identity.text_validation import is_name
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:membership"  # noqa: S105 (the name of a kind)

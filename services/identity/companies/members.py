@@ -12,9 +12,9 @@ from datetime import datetime
 
 from chassis.messaging import outbox
 from contracts import typed
-from contracts.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
 from contracts.events import CompanyMembersChanged
+from contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from services.identity import store as identity_store
 from services.identity.assurance import CHECKED
 from services.identity.auth_factors.sign_in_methods import require_not_refused

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db import finished_releases
-from contracts.companies import HANDLER, CompanyView, Member, Membership, Memberships
+from contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
 from services.identity.audit_log.queries import list_page
 from services.identity.companies import store
 from services.identity.companies.domain import MANAGED_ROLES, RELEASE, CompanyMember

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from chassis.db import finished_releases
 from contracts import access
-from contracts.companies import REPRESENTATIVE, Confirmation
 from contracts.errors import ActionNotAllowed, NotPermitted
+from contracts.responses.companies import REPRESENTATIVE, Confirmation
 from services.identity.assurance import COUNTER
 from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess

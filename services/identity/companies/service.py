@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.runtime.rpc import rpc
-from contracts.companies import Memberships
+from contracts.responses.companies import Memberships
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.companies import members, postal_address, queries, representatives
 

@@ -12,7 +12,7 @@ from sqlalchemy import Row, Select, any_, delete, func, insert, select, update
 
 from chassis.db.database import Session
 from contracts.actors import COMPANY_PREFIX
-from contracts.companies import MAX_COMPANIES, REPRESENTATIVE, CompanyFacts
+from contracts.responses.companies import MAX_COMPANIES, REPRESENTATIVE, CompanyFacts
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account
 from services.identity.assurance import IN_PERSON

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.readiness import StaffReadiness
+from contracts.responses.readiness import StaffReadiness
 from services.identity.accounts.roles import require_operator
 from services.identity.new_platform import store
 from services.identity.transaction import Transaction

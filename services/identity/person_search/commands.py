@@ -12,8 +12,8 @@ from typing import Final
 
 from contracts import access, typed
 from contracts.actors import Actor
-from contracts.companies import MAX_NAME
 from contracts.errors import NotPermitted
+from contracts.responses.companies import MAX_NAME
 from services.identity.accounts.roles import CLERK, OFFICER
 from services.identity.audit_log.commands import record_action
 from services.identity.audit_log.domain import DataAccess

@@ -13,7 +13,7 @@ from dataclasses import asdict, dataclass, field, replace
 
 from chassis.db.database import Session
 from contracts.errors import Fault, InvalidInput
-from contracts.staff_import import (
+from contracts.responses.staff_import import (
     MAX_ROWS,
     StaffDifference,
     StaffError,

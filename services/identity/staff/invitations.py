@@ -16,7 +16,7 @@ from chassis.messaging import outbox
 from contracts import security
 from contracts.errors import NotFound, NotPermitted
 from contracts.events import SecurityChanged
-from contracts.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
+from contracts.responses.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
 from services.identity.account_recovery.domain import OPERATOR
 from services.identity.otp.domain import CHANNEL_OF
 from services.identity.staff import bulk_store, commands, store

@@ -11,8 +11,8 @@ from contracts import access
 from contracts.actors import STAFF_ROLES
 from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.staff_import import SHEET_ROLES, ListedStaff
-from contracts.staff_invitations import InvitedCount
+from contracts.responses.staff_import import SHEET_ROLES, ListedStaff
+from contracts.responses.staff_invitations import InvitedCount
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
 from services.identity.audit_log.commands import record_access

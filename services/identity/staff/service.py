@@ -10,8 +10,8 @@ from chassis.db import change_log
 from chassis.runtime.rpc import rpc
 from contracts.city import InUse
 from contracts.errors import Fault, InvalidInput
-from contracts.staff_import import ListedStaff, StaffImportResult, StaffRow
-from contracts.staff_invitations import InvitedCount, Slip
+from contracts.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
+from contracts.responses.staff_invitations import InvitedCount, Slip
 from services.identity.accounts.roles import require_operator
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.staff import bulk_import, commands, invitations, onboarding, queries

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from contracts.staff_import import StaffError
+from contracts.responses.staff_import import StaffError
 from services.identity.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.identifiers.domain import EMAIL, PHONE
 from services.identity.identifiers.vault import Vault

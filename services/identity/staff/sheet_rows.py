@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from contracts import typed
-from contracts.staff_import import StaffError, StaffField, StaffRow, StaffRule
+from contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.accounts.domain import MAX_USERNAME, normalize_username
 from services.identity.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
 from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, index_key, normalize

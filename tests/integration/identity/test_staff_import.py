@@ -9,7 +9,7 @@ from sqlalchemy import text
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
-from contracts.staff_import import MAX_ROWS
+from contracts.responses.staff_import import MAX_ROWS
 from services.identity.account_recovery import password_reset
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser

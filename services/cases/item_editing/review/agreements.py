@@ -7,8 +7,8 @@ from dataclasses import asdict, replace
 
 from chassis.db import change_log
 from contracts.errors import NotFound, NotPermitted, TextChanged
-from contracts.item_bundles import BundleAgreement, Text
 from contracts.regions import is_competent
+from contracts.responses.item_bundles import BundleAgreement, Text
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.item_editing import access, queries, store

@@ -17,8 +17,8 @@ from chassis.messaging import outbox
 from contracts import typed
 from contracts.errors import InvalidInput, NotPermitted, TextChanged
 from contracts.events import ItemReviewEnded
-from contracts.item_editing import Problem, Status
-from contracts.item_review import MAX_DAYS_AHEAD, MAX_REASON
+from contracts.responses.item_editing import Problem, Status
+from contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from services.cases.catalogue import imported_guides
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import publishing

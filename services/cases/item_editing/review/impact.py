@@ -10,8 +10,8 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
-from contracts.item_review import Impact
 from contracts.regions import is_competent
+from contracts.responses.item_review import Impact
 from services.cases import validation
 from services.cases.attachments.store import document_in
 from services.cases.catalogue.model import ServiceItem

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from contracts.errors import NotFound, NotPermitted
-from contracts.item_editing import Problem
-from contracts.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
+from contracts.responses.item_editing import Problem
+from contracts.responses.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
 from services.cases.catalogue import imported_guides
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue

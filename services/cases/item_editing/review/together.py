@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import Any
 
-from contracts.item_editing import Source
+from contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.item_editing import commands, queries, store
 from services.cases.item_editing.bundles import proposals

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from contracts.city import empty_directory
-from contracts.staff_import import StaffField
+from contracts.responses.staff_import import StaffField
 from gateway.city_workbook import layout, planning, writing
 from gateway.city_workbook.importing import Review
 from gateway.city_workbook.report import report_of

@@ -6,7 +6,7 @@ import re
 from typing import get_args
 
 from contracts.errors import InvalidInput
-from contracts.item_opening import State
+from contracts.responses.item_opening import State
 from tests.support.gateway.sessions import signed_in
 
 SUPERVISOR = ["officer", "supervisor"]

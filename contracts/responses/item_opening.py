@@ -2,7 +2,7 @@
 
 from typing import Literal, NotRequired, TypedDict
 
-from contracts.item_editing import Status
+from contracts.responses.item_editing import Status
 
 State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn", "new"]
 """A `guide` can be opened, and one with `no-documents` only singly. An `open` item can be closed, unless it is written

@@ -2,7 +2,7 @@
 
 from typing import Any, Final, TypedDict
 
-from contracts.item_editing import ItemDraft, Problem
+from contracts.responses.item_editing import ItemDraft, Problem
 
 MAX_REASON: Final = 500
 MAX_DAYS_AHEAD: Final = 366
