@@ -132,7 +132,7 @@ def _copy_source(
 
 
 def _report(city: _City, copier: Copier, output: Path | None) -> None:
-    """Write the files if they are wanted, and say for each item what has happened and what to check."""
+    """Write the files if requested, and say for each item what has happened and what to check."""
     items = [copier.copies.get(each) or _next_version(copier.catalogue.get(each)) for each in copier.templates]
     paths = {}
     if output is not None:

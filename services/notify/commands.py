@@ -156,7 +156,7 @@ def notify_of_ticket(session: Session, envelope: Envelope) -> None:
     text_key = f"ticket.{event.change}"
     key = envelope.id
     if event.change == "near":
-        # somebody who is overtaken comes near again, but is told once
+        # somebody who is overtaken comes near again, but is notified once
         key = str(uuid.uuid5(uuid.NAMESPACE_OID, event.ticket))
     ticket = TicketFacts(
         id=event.ticket,

@@ -153,7 +153,7 @@ _ADD_NOTIFICATION = Prepared(
         WHERE EXISTS (SELECT FROM asked WHERE channel <> ALL (:usual)) AND NOT EXISTS (
             SELECT FROM asked WHERE is_there AND channel <> 'inbox' AND (is_for_this OR NOT :is_urgent)
         )
-    ), wanted AS (
+    ), requested AS (
         SELECT channel, digest FROM counting, chosen
         WHERE CASE WHEN channel = ANY (:usual) THEN channel ELSE 'mail' END = ANY (:channels)
     ), used AS (
@@ -162,11 +162,11 @@ _ADD_NOTIFICATION = Prepared(
             WHEN channel = 'mail' AND digest IS NOT NULL AND NOT :is_urgent THEN :listed
             ELSE channel
         END AS channel
-        FROM wanted
+        FROM requested
         -- news that demands action is always in the inbox, whatever the person has chosen
         UNION SELECT 'inbox' WHERE :is_urgent AND 'inbox' = ANY (:channels)
         UNION SELECT name FROM providers WHERE name = ANY (:extra) AND name = ANY (:channels)
-            AND (:is_urgent OR EXISTS (SELECT FROM wanted))
+            AND (:is_urgent OR EXISTS (SELECT FROM requested))
     ), message AS (
         INSERT INTO messages (
             id, event_id, event, recipient, number, item, department, at, answer_by, is_helped, wording, text_version,

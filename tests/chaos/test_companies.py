@@ -44,7 +44,9 @@ def counter(platform):
         yield read_card
 
 
-def test_there_is_one_representative_and_each_member_is_told_once(platform, people, ledger, counter, tmp_path_factory):
+def test_there_is_one_representative_and_each_member_is_notified_once(
+    platform, people, ledger, counter, tmp_path_factory
+):
     first = f"/api/v1/memberships/{counter('clerk', 'citizen')().json()['membership']}"
     company = people.sign_in("citizen").get(first).json()["own"]["company"]
     invitation = {"person": PARTICULARS["owner"].id_number, "role": "handler"}
@@ -79,15 +81,15 @@ def test_there_is_one_representative_and_each_member_is_told_once(platform, peop
     # both die after their commits, before the response and the ack
     confirm = begin_change("citizen")
     changed = Failpoint("rpc.done.identity.confirm_company", tmp_path_factory.mktemp("identity"))
-    told = Failpoint("committed.company.members-changed", tmp_path_factory.mktemp("notify"))
+    notified = Failpoint("committed.company.members-changed", tmp_path_factory.mktemp("notify"))
     with (
         ThreadPoolExecutor(1) as background,
-        replaced_process(platform, "notify", ["services.notify"], told) as notify,
+        replaced_process(platform, "notify", ["services.notify"], notified) as notify,
         replaced_process(platform, "identity", ["services.identity"], changed) as identity,
     ):
         wait_until("identity is ready", lambda: 200 in readiness(platform, "identity"))
         background.submit(confirm)
-        for failpoint, process in ((changed, identity), (told, notify)):
+        for failpoint, process in ((changed, identity), (notified, notify)):
             failpoint.wait()
             kill(process)
         assert representatives() == ["citizen"]

@@ -58,7 +58,7 @@ async def _show(page: Page, errors: dict[str, str] | None = None, code: str = ""
         q=q,
         waiting=waiting,
         target=local_path(params["next"]) if params.get("next") else "",
-        told=params["told"] if params.get("told") in ("over", "changed") else "",
+        flash=params["told"] if params.get("told") in ("over", "changed") else "",
         faults=errors or {},
         code=code,
     )

@@ -34,7 +34,7 @@ def emit(
     Nobody has relied on the rules of an imported guide that is closed. The catalogue's revision must be locked."""
     known = ((each["code"], current[each["code"]]) for each in new_versions if each["code"] in current)
     previous = [(code, each.version) for code, each in known if each.is_online or each.origin != "import"]
-    # citizens were not told of a withdrawal, so a newer version is compared with the one that they knew
+    # citizens were not notified of a withdrawal, so a newer version is compared with the one that they knew
     before = {
         each["code"]: store.load_last_open(session, each["code"])[0] if WITHDRAWN in each else each
         for each in store.load_versions(session, previous)

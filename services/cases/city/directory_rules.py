@@ -146,7 +146,7 @@ class _Check:
         references += [("departments", "departments", each) for each in new_departments]
         new_lines = [line for line in entry.get("lines", ()) if line not in old.get("lines", ())]
         references += [("lines", "departments", each) for line in new_lines for each in line.get("departments", ())]
-        faults = [(name, self._reference_fault(of, wanted, entry)) for name, of, wanted in references]
+        faults = [(name, self._reference_fault(of, target, entry)) for name, of, target in references]
         if "opening" not in entry and any("opening" not in line for line in entry.get("lines", ())):
             faults.append(("opening", InvalidField("line-hours")))
         if kind == "offices" and not any(fault for _, fault in faults) and {"department", "region"} <= set(entry):

@@ -19,7 +19,7 @@ from services.cases.transaction import Transaction
 
 REMINDER: Final = "booking-near"
 NEAR: Final = 3
-"""With this many people ahead, somebody is told that it is nearly their turn."""
+"""With this many people ahead, somebody is notified that it is nearly their turn."""
 _NINE_ON_THE_DAY_BEFORE: Final = timedelta(days=-1, hours=9)
 
 

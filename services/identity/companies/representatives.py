@@ -64,7 +64,7 @@ def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof:
     if own is not None:
         members.remove(tx, own)
     if previous is not None:
-        # the unique index needs this first. The event follows the new one's, so that they are told of the change, too
+        # the unique index needs this first. The event follows the new one's, so that they are notified, too
         store.update_member(tx.session, previous.id, ended_at=tx.now)
     has_others = any(each not in (previous, own) for each in everybody)
     new = CompanyMember(str(uuid.uuid4()), company, person, REPRESENTATIVE, tx.now, tx.actor.hand, proof=proof)

@@ -59,13 +59,13 @@ def find_companies(call: Call, text: object) -> list[str]:
     """Do the same as `find_applicants` for a credit code, or for a part of a company's name. It is a search of its own,
     because some ID numbers are valid credit codes."""
     role = _require_staff(call.actor)
-    wanted = typed.text(text).strip() if isinstance(text, str) else ""
-    if not is_text(wanted) or not 2 <= len(wanted) <= MAX_NAME:
+    query = typed.text(text).strip() if isinstance(text, str) else ""
+    if not is_text(query) or not 2 <= len(query) <= MAX_NAME:
         raise invalid("/credit_code", "format", "credit_code")
-    code = require_credit_code(wanted) if _LIKE_CODE.fullmatch(typed.compact(wanted)) else None
+    code = require_credit_code(query) if _LIKE_CODE.fullmatch(typed.compact(query)) else None
     with call.transaction() as tx:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, tx.actor.subject)])
-        subjects = companies.find_by_code(tx.session, code) if code else companies.find_by_name(tx.session, wanted)
+        subjects = companies.find_by_code(tx.session, code) if code else companies.find_by_name(tx.session, query)
         _record(tx, role, subjects)
     return subjects
 

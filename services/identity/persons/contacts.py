@@ -28,13 +28,13 @@ _FIND = Prepared(
         account.paused_roles, known.kind, known.sealed, known.key_id,
         EXISTS (SELECT FROM postal_addresses WHERE subject = account.subject) AS has_postal_address,
         EXISTS (SELECT FROM endpoints WHERE subject = account.subject) AS has_endpoints,
-        EXISTS (SELECT FROM recently WHERE key = wanted.look AND until > :now) AS is_noted,
+        EXISTS (SELECT FROM recently WHERE key = requested.look AND until > :now) AS is_noted,
         (
             SELECT agent FROM mandates WHERE principal = account.subject AND kind = 'guardianship'
                 AND ended_at IS NULL AND ends_at > :now ORDER BY created_at DESC, id LIMIT 1
         ) AS guardian
-    FROM unnest(CAST(:subjects AS text[]), CAST(:looks AS bytea[])) AS wanted (subject, look)
-    JOIN accounts AS account ON account.subject = wanted.subject AND account.closed_at IS NULL
+    FROM unnest(CAST(:subjects AS text[]), CAST(:looks AS bytea[])) AS requested (subject, look)
+    JOIN accounts AS account ON account.subject = requested.subject AND account.closed_at IS NULL
     LEFT JOIN identifiers AS known ON known.subject = account.subject AND known.kind IN ('email', 'phone')
     """,
 )

@@ -48,7 +48,7 @@ def test_another_fee_takes_four_presses_and_two_of_a_colleague(browser, base):
         assert (editor.cost.clicks, colleague.cost.clicks) == (4, 2)
 
         wait_until("citizens see it", lambda: page.request.get(f"/api/v1/items/{ITEM}").json()["fee"]["amount"] == "0")
-        wait_until("the editor is told", lambda: NAME in page.goto("/inbox").text())
+        wait_until("the editor is notified", lambda: NAME in page.goto("/inbox").text())
         follow(page.locator(f"main a[href$='/{ITEM}/review']"))
         follow(page.get_by_role("link", name=t("versions.title")))
         expect(page.get_by_role("button", name=t("versions.go-back", number=1))).to_be_visible()

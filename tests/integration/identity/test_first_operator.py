@@ -54,8 +54,8 @@ def test_the_printed_link_creates_one_operator_and_survives_a_mistake(driver, ru
     with pytest.raises(NotFound):
         create(driver, code, "second")
     assert operators(driver) == ["wang.li"]
-    status, printed, said = run("init")
-    assert (status, printed, "has an operator already" in said) == (0, "", True)
+    status, printed, stderr = run("init")
+    assert (status, printed, "has an operator already" in stderr) == (0, "", True)
     with driver.database.transaction() as session:
         assert "web" in set(session.execute(text("SELECT id FROM clients")).scalars())
 
@@ -85,8 +85,8 @@ def test_of_two_people_who_use_the_link_at_once_one_becomes_the_operator(driver,
     # both have passed the first check, and have added their accounts
     monkeypatch.setattr(store, "lock_links", lambda session: (both.wait(), lock(session)))
     with ThreadPoolExecutor(2) as pool:
-        tries = [pool.submit(create, driver, code, username) for username in ("at.once1", "at.once2")]
-    assert sorted(type(each.exception()).__name__ for each in tries) == ["NoneType", "NotFound"]
+        attempts = [pool.submit(create, driver, code, username) for username in ("at.once1", "at.once2")]
+    assert sorted(type(each.exception()).__name__ for each in attempts) == ["NoneType", "NotFound"]
     assert len(operators(driver)) == 1
 
 

@@ -1,4 +1,4 @@
-"""The typed model of forms: conditions, computed values, wanted documents, flattening and spelling."""
+"""The typed model of forms: conditions, computed values, applicable documents, flattening and spelling."""
 
 import json
 from typing import Any
@@ -34,9 +34,12 @@ def test_a_hidden_answer_counts_in_no_condition_sum_or_document() -> None:
 def test_each_row_has_its_own_conditions_and_documents() -> None:
     answers = company_answers(area="500", holders=[FIRST | {"type": "firm"}, SECOND])
     assert ["number" in row for row in FORM.asked(answers)["holders"]] == [False, True]
-    wanted = FORM.documents_for(answers)
-    assert [each.code for each in wanted] == ["charter", "fire-plan", "holder-id--p1"]
-    assert (wanted[-1].described["name"]["zh-Hans"], wanted[-1].described["required"]) == ("股东 2：身份证件", True)
+    applicable = FORM.documents_for(answers)
+    assert [each.code for each in applicable] == ["charter", "fire-plan", "holder-id--p1"]
+    assert (applicable[-1].described["name"]["zh-Hans"], applicable[-1].described["required"]) == (
+        "股东 2：身份证件",
+        True,
+    )
 
 
 @pytest.mark.parametrize(

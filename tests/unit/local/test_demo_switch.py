@@ -33,12 +33,12 @@ def test_a_platform_without_the_demo_has_none_of_its_settings_and_stays_so(tmp_p
 
 
 @pytest.mark.parametrize(
-    ("first", "then", "said"),
+    ("first", "then", "message"),
     [(None, "off", "holds the demo's accounts"), ("off", "on", "never mixed"), (None, "of", "write `on` or `off`")],
 )
-def test_a_folder_is_not_switched(tmp_path, first, then, said):
+def test_a_folder_is_not_switched(tmp_path, first, then, message):
     before = start(tmp_path, first)
-    with pytest.raises(Failure, match=said):
+    with pytest.raises(Failure, match=message):
         start(tmp_path, then)
     assert start(tmp_path, first) == before
 
@@ -46,8 +46,8 @@ def test_a_folder_is_not_switched(tmp_path, first, then, said):
 def test_the_commands_of_the_demo_leave_a_platform_without_it_alone(tmp_path, monkeypatch):
     start(tmp_path, "off")
     monkeypatch.delenv("ONEHALL_ENVIRONMENT", raising=False)
-    code, _, said = call_command({"ONEHALL_STATE": str(tmp_path)}, "demo", "seed", "--yes")
-    assert (code, "runs with ONEHALL_DEMO=off" in said) == (2, True)
+    code, _, message = call_command({"ONEHALL_STATE": str(tmp_path)}, "demo", "seed", "--yes")
+    assert (code, "runs with ONEHALL_DEMO=off" in message) == (2, True)
 
 
 @pytest.mark.parametrize(("database", "expected"), [(None, True), ("postgresql://cases@db.example/cases", False)])

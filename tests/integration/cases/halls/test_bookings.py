@@ -50,7 +50,7 @@ class City:
         except ActionNotAllowed as error:
             return error.args[1]
 
-    def told(self, change):
+    def notified(self, change):
         with self.database.transaction() as session:
             bodies = session.execute(text("SELECT body FROM outbox WHERE routing_key LIKE 'ticket.%'")).scalars()
             events = [json.loads(body)["data"] for body in bodies]
@@ -71,7 +71,7 @@ def city(cases_database):
 def test_of_fifty_people_three_get_the_three_places(city):
     with ThreadPoolExecutor(50) as pool:
         results = list(pool.map(city.book, [person() for _ in range(50)]))
-    assert (results.count("full"), len(city.told("booked"))) == (47, 3)
+    assert (results.count("full"), len(city.notified("booked"))) == (47, 3)
     assert NINE not in city.times()
     city.do(CLERK, bookings.cancel, next(each for each in results if each != "full"))
     assert NINE in city.times()
@@ -88,7 +88,7 @@ def test_closing_a_day_while_people_book_leaves_no_booking_and_tells_all(city):
     for job in jobs:
         job.result()
     assert city.do(CLERK, booking_queries.get_booked_day, DAY)["bookings"] == []
-    assert city.told("hall-closed") == city.told("booked") != []
+    assert city.notified("hall-closed") == city.notified("booked") != []
     assert city.times()[0].startswith("2026-03-05")
     city.do(CLERK, bookings.reopen_day, DAY)
     assert city.times() == times
@@ -119,7 +119,7 @@ def test_the_reminder_follows_a_moved_booking(city):
     wang, li = person(), person()
     city.do(wang, bookings.move, city.book(wang), "2026-03-05T09:00:00+08:00")
     city.do(li, bookings.cancel, city.book(li))
-    for at, told in ((VISIT - timedelta(days=1), []), (VISIT, [wang.subject])):
+    for at, notified in ((VISIT - timedelta(days=1), []), (VISIT, [wang.subject])):
         job_scheduler.run_due(
             city.database,
             "cases",
@@ -127,7 +127,7 @@ def test_the_reminder_follows_a_moved_booking(city):
             lambda session, due, at=at: notices.remind(transaction(session, now=at), due),
             at,
         )
-        assert city.told("tomorrow") == told
+        assert city.notified("tomorrow") == notified
 
 
 def test_a_booking_keeps_the_draft_and_shows_it_to_its_holder_only(city):
@@ -155,7 +155,7 @@ def test_check_in_gives_one_number_and_the_call_is_sent(city, minutes, keeps_tim
     assert city.do(CLERK, arrivals.check_in_person, [wang.subject], now=now)["number"] == "A001"
     city.do(CLERK, counters.choose_counter, 1, ["A"], now=now)
     assert city.do(CLERK, counters.call_next, None, now=now)["is_booked"] == keeps_time
-    assert city.told("called") == [wang.subject]
+    assert city.notified("called") == [wang.subject]
 
 
 def test_a_time_at_midnight_is_checked_in_before_it(city, monkeypatch):
@@ -176,16 +176,16 @@ def test_in_an_unannounced_year_only_a_line_that_ignores_holidays_is_booked():
         assert lines.slots(LINE | {"opening": {"periods": own}}, VISIT.date(), Unannounced()) == slots
 
 
-def test_whoever_has_three_people_ahead_after_a_call_is_told(city):
+def test_whoever_has_three_people_ahead_after_a_call_is_notified(city):
     people = [person() for _ in range(6)]
     for minute, (each, at) in enumerate(zip(people, city.times()[6:], strict=False)):
         city.book(each, at)
         city.do(CLERK, arrivals.check_in_person, [each.subject], now=VISIT + timedelta(minutes=minute))
     now, ticket = VISIT + timedelta(minutes=10), None
     city.do(CLERK, counters.choose_counter, 1, ["A"], now=now)
-    for told in (people[4:5], people[4:], people[4:]):
+    for notified in (people[4:5], people[4:], people[4:]):
         ticket = city.do(CLERK, counters.call_next, ticket, now=now)["id"]
-        assert city.told("near") == sorted(each.subject for each in told)
+        assert city.notified("near") == sorted(each.subject for each in notified)
 
 
 def test_the_remaining_account_hears_of_a_booking_that_a_merge_cancels(city):
@@ -194,4 +194,4 @@ def test_the_remaining_account_hears_of_a_booking_that_a_merge_cancels(city):
     city.book(merged, TEN)
     with city.database.transaction() as session:
         retention.merge_accounts(session, merged.subject, kept.subject)
-    assert city.told("cancelled") == [kept.subject]
+    assert city.notified("cancelled") == [kept.subject]

@@ -96,7 +96,7 @@ def test_only_the_last_changes_can_be_undone(parks, monkeypatch):
 
 
 @pytest.mark.no_retry
-def test_of_two_who_write_at_once_the_later_is_told(parks):
+def test_of_two_who_write_at_once_the_later_gets_a_conflict(parks):
     # the outer patch outlasts those of the threads, which end in any order
     with parks.replica.as_this_process(), ThreadPoolExecutor() as pool:
         saves = {

@@ -83,7 +83,7 @@ class Parks:
     def page(self, *arguments, **posted):
         return unescape(re.sub("<[^>]*>", "", self.html(*arguments, **posted).partition("<main")[2]))
 
-    def told(self, outcome):
+    def notified(self, outcome):
         with self.database.transaction() as session:
             events = [json.loads(each)["data"] for each in session.execute(text("SELECT body FROM outbox")).scalars()]
         return {each["account"] for each in events if (each.get("item"), each.get("outcome")) == (self.code, outcome)}
@@ -131,7 +131,7 @@ def test_the_reviewer_reads_the_difference_and_what_the_last_applications_would_
     assert "黑白相间" not in str(parks.call("otto", "get_item_review", parks.code))
     assert parks.item()["fee"]["amount"] == "20"
     assert "已发布。" in parks.page("otto", do="approve")
-    assert (parks.item()["fee"]["amount"], parks.item()["online"], parks.told("published")) == ("0", True, {"eve"})
+    assert (parks.item()["fee"]["amount"], parks.item()["online"], parks.notified("published")) == ("0", True, {"eve"})
 
 
 @pytest.mark.no_retry
@@ -170,7 +170,7 @@ def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch)
     parks.page("otto", do="return", reason="两天办不完")
     parks.edit(promised_days=4)
     assert "两天办不完" in parks.page("eve")
-    assert (parks.item()["version"], parks.told("returned")) == (2, {"eve"})
+    assert (parks.item()["version"], parks.notified("returned")) == (2, {"eve"})
 
 
 @pytest.mark.parametrize(
@@ -187,14 +187,14 @@ def test_an_editor_issues_nothing_of_another_department(parks, taken):
 
 
 @pytest.mark.parametrize("event", ["另有更新", "已经下线"])
-def test_what_has_become_wrong_by_its_day_is_not_published_and_both_are_told(parks, event):
+def test_what_has_become_wrong_by_its_day_is_not_published_and_both_are_notified(parks, event):
     parks.publish(in_days(2), fee=5)
     if event == "另有更新":
         parks.import_guide(promised_days=1)
     else:
         parks.call("sue", "set_item_withdrawn", parks.code, True)
     parks.wait(2)
-    assert (parks.item()["fee"]["amount"], parks.told("failed")) == ("20", {"eve", "otto"})
+    assert (parks.item()["fee"]["amount"], parks.notified("failed")) == ("20", {"eve", "otto"})
     assert re.search(f"没有发布：.*{event}", parks.page("otto"), re.DOTALL)
     assert parks.draft()["source"]["fee"] == 5
 

@@ -33,10 +33,10 @@ def test_the_manuals_form_asks_computes_and_wants_what_it_says(check):
     assert (answers["capital"], [row["share"] for row in answers["holders"]]) == ("0.0004", ["75", "25"])
     errors = validation.errors_in(answers, validation.validator(item["form"]))
     assert {each["pointer"] for each in errors} == {"/form/dishes_other", "/form/exits", "/form/lease_to"}
-    wanted = [
+    applicable = [
         (each.code, each.described["required"], "is_own_id" in each.described) for each in form.documents_for(answers)
     ]
-    assert wanted == [(code, True, False) for code in ("plan", "holder-id--a", "holder-id--b")]
+    assert applicable == [(code, True, False) for code in ("plan", "holder-id--a", "holder-id--b")]
     assert [each.code for each in form.documents_for(answers | {"situation": "moved", "area": "499.99"})] == [
         "old-licence"
     ]

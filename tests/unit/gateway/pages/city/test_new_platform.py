@@ -33,7 +33,7 @@ def open_steps(html):
 
 
 @pytest.mark.parametrize(
-    ("step", "state", "said"),
+    ("step", "state", "message"),
     [
         ("city", {"site": {"name": named("云溪")}}, "Still missing: who is responsible for personal data"),
         ("directory", {"directory": {"departments": []}}, "Download the workbook"),
@@ -43,11 +43,11 @@ def open_steps(html):
         ("services", {"catalogue": {"of_demo": ["elderly-card"]}}, "onehall catalogue withdraw --demo"),
     ],
 )
-def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, said):
+def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, message):
     _, gateway = operator(**state)
     assert gateway.get("/operator/").headers["location"] == "/operator/checklist"
     html = gateway.get("/operator/checklist", headers=PAGE).text
-    assert (open_steps(html), said in html, "4 of 5 steps" in html) == ([step], True, True)
+    assert (open_steps(html), message in html, "4 of 5 steps" in html) == ([step], True, True)
 
 
 def test_a_ready_platform_begins_with_the_staff_and_keeps_its_checklist():
@@ -84,7 +84,7 @@ def test_the_link_creates_the_operator_and_leads_to_the_second_factor():
 
 
 @pytest.mark.parametrize(
-    ("answer", "changes", "status", "said"),
+    ("answer", "changes", "status", "message"),
     [
         (None, {"again": "another"}, 422, 'id="again-fault"'),
         (InvalidInput([Fault(pointer="/username", rule="format", value="username")]), {}, 422, 'id="username-fault"'),
@@ -92,10 +92,10 @@ def test_the_link_creates_the_operator_and_leads_to_the_second_factor():
         (NotFound("link", ""), {}, 404, "onehall init"),
     ],
 )
-def test_a_refused_form_says_what_to_do(answer, changes, status, said):
+def test_a_refused_form_says_what_to_do(answer, changes, status, message):
     gateway = make_gateway_client(FakeRpc({"identity.create_first_operator": answer}))
     response = gateway.post(LINK, data=FORM | changes, headers=POSTED)
-    assert (response.status_code, said in response.text, "quiet river" in response.text) == (status, True, False)
+    assert (response.status_code, message in response.text, "quiet river" in response.text) == (status, True, False)
 
 
 @pytest.mark.parametrize(

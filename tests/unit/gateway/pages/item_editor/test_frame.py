@@ -58,7 +58,7 @@ def test_an_error_is_at_its_field_or_else_at_its_folded_card(page):
     assert page.send(show="").html.partition('id="question-area-problems">')[2].lstrip().startswith("<p")
 
 
-def test_the_later_of_two_editors_is_told_and_loses_nothing(drafts, page):
+def test_the_later_of_two_editors_gets_a_conflict_and_loses_nothing(drafts, page):
     page.send({"question-area.hint": "甲写的", "question-area.min": "1"})
     later = page.send({"question-area.hint": "乙写的", "question-area.max": "9"})
     assert area(drafts) == AREA | {"hint": "甲写的", "min": 1, "max": 9}
