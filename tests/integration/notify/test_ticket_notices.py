@@ -1,4 +1,4 @@
-"""What people are notified of bookings and calls, and that nothing is sent once it is untrue."""
+"""Notifications about bookings and calls, and that nothing is sent once it is untrue."""
 
 import asyncio
 from dataclasses import replace
