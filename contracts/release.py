@@ -55,9 +55,15 @@ def _of_checkout(folder: Path) -> str:
     """Return the commit of the checkout in which this code is. We read the files, because Git may be missing or may
     refuse a folder of somebody else."""
     try:
+        if folder.is_file():
+            # in a worktree or a submodule, `.git` names the real folder
+            folder = folder.parent / folder.read_text().removeprefix("gitdir: ").strip()
         head = (folder / "HEAD").read_text().strip()
         if not head.startswith("ref: "):
             return head
+        if (folder / "commondir").exists():
+            # worktrees share their branches
+            folder /= (folder / "commondir").read_text().strip()
         name = head.removeprefix("ref: ")
         if (folder / name).exists():
             return (folder / name).read_text().strip()

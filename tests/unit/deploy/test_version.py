@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import runpy
 import shutil
+import subprocess
 
 import pytest
 from click.testing import CliRunner
@@ -72,6 +73,21 @@ def test_the_commit_gets_from_a_checkout_through_the_sdist_into_the_wheel(reposi
     checkout["record_commit"](tmp_path / "sdist")
     sdist["record_commit"](tmp_path / "wheel")
     assert [module["commit"]() for module in (checkout, sdist, wheel)] == [SHA[:12]] * 3
+
+
+@pytest.mark.parametrize("option", ["--detach", "-bother"])
+def test_a_git_worktree_knows_its_own_commit(option, tmp_path, monkeypatch):
+    monkeypatch.delenv(COMMIT, raising=False)
+
+    def git(folder, *arguments):
+        command = ["git", "-C", tmp_path / folder, "-c", "user.name=Test", "-c", "user.email=test@example.org"]
+        return subprocess.run([*command, *arguments], check=True, capture_output=True, text=True).stdout
+
+    git(".", "init", "main")
+    git("main", "commit", "--allow-empty", "--message=first")
+    git("main", "worktree", "add", option, "../worktree")
+    git("worktree", "commit", "--allow-empty", "--message=second")
+    assert copy_of_the_module(tmp_path / "worktree")["commit"]() == git("worktree", "rev-parse", "HEAD")[:12]
 
 
 @pytest.mark.parametrize(("given", "expected"), [("", UNKNOWN), (SHA, SHA[:12])])
