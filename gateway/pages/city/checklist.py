@@ -67,8 +67,7 @@ class Checklist:
 @router.get("/")
 async def go_to_start(page: ThisPage) -> Response:
     """Redirect to the checklist while something on it is open. The demo needs none of it."""
-    is_operator = page.visitor is not None and page.visitor.actor.has_role("operator")
-    if page.request.app.state.settings.is_demo or not is_operator:
+    if page.request.app.state.settings.is_demo or not page.signed_in.actor.has_role("operator"):
         return RedirectResponse(STAFF, 303)
     try:
         is_ready = (await _load(page)).is_ready

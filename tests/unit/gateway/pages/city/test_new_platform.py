@@ -50,6 +50,11 @@ def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, messa
     assert (open_steps(html), message in html, "4 of 5 steps" in html) == ([step], True, True)
 
 
+def test_an_operator_who_must_sign_in_first_comes_back_for_the_choice_of_the_first_page():
+    response = make_gateway_client(FakeRpc({})).get("/operator/", headers=PAGE)
+    assert response.headers["location"] == "/login/start?next=%2Foperator%2F"
+
+
 def test_a_ready_platform_begins_with_the_staff_and_keeps_its_checklist():
     rpc, gateway = operator()
     assert gateway.get("/operator/").headers["location"] == "/operator/staff"
