@@ -14,9 +14,10 @@ import httpx2
 import psycopg2
 
 from cli.demo.stories import SECRET
+from departments.sample import SUBSCRIPTION
 from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM
-from tests.support.factories.demo_users import People
+from tests.support.factories.demo_users import People, client_of
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import kill, wait_until
 
@@ -107,6 +108,9 @@ def working(platform: Platform, folder: Path) -> Iterator[CaseSystem]:
         raise
     finally:
         system.kill()
+    # the platform is shared, and `onehall doctor` would report a subscription that nobody reads
+    with client_of(platform, CASE_SYSTEM) as client:
+        client.delete(f"/api/v1/subscriptions/{SUBSCRIPTION}").raise_for_status()
 
 
 def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
