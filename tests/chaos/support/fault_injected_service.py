@@ -20,6 +20,7 @@ from chassis.runtime import run
 from chassis.util import failpoints
 from contracts import topology
 from contracts.envelope import Envelope
+from contracts.events import CaseSubmitted, Event
 
 POISONED = "ONEHALL_POISONED"
 """A file with the numbers of the cases whose acceptance no handler survives."""
@@ -65,14 +66,16 @@ def poisoned() -> None:
 
 
 def slow_to_commit() -> None:
-    """Stop between an event's row and the commit: it has its id, and nobody sees it yet."""
+    """Stop between the row of a filing's event and the commit: it has its id, and nobody sees it yet. Other events
+    pass, because the service announces the city when it starts."""
     add = outbox.add
 
-    def add_and_stop(session: Session, *arguments: Any, **more: Any) -> None:
-        add(session, *arguments, **more)
-        # the row goes to the server with the next statement
-        session.execute(text("SELECT 1"))
-        failpoints.reach("outbox.added")
+    def add_and_stop(session: Session, event: Event, **kwargs: Any) -> None:
+        add(session, event, **kwargs)
+        if isinstance(event, CaseSubmitted):
+            # the row goes to the server with the next statement
+            session.execute(text("SELECT 1"))
+            failpoints.reach("outbox.added")
 
     outbox.add = add_and_stop
 

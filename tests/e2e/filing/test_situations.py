@@ -10,6 +10,7 @@ from tests.support.cases.company_item import company_answers, company_item
 from tests.support.checks.accessibility import PHONE, require_for_everybody
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.counter import CARD, at_counter
+from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import base, browser, fill_in, follow, open_signed_in, press, send, visiting
 
 __all__ = ("base", "browser")
@@ -44,8 +45,7 @@ def draft(citizen):
     return f"/drafts/{made.raise_for_status().json()['id']}"
 
 
-def upload(page, code):
-    file = {"name": "scan.png", "mimeType": "image/png", "buffer": page.screenshot()}
+def upload(page, code, file):
     page.locator(f'[name="_file.{code}"]').first.set_input_files(file)
     expect(page.locator(f'#document-{code} a[href*="/documents/"]').first).to_be_visible()
 
@@ -65,11 +65,11 @@ def test_choice_before_signing_in_begins_the_draft(browser, base, citizen):
     assert citizen.get(f"/api/v1/drafts/{draft}/documents").json()["missing"] == ["old-licence"]
 
 
-def test_row_that_a_correction_adds_brings_its_document(browser, base, people, citizen, draft):
+def test_row_that_a_correction_adds_brings_its_document(browser, base, people, citizen, draft, tmp_path):
     with visiting(browser, base, "zh-Hans") as page:
         page.set_viewport_size(PHONE)
         open_signed_in(page, f"{draft}/check", "citizen2")
-        upload(page, "holder-id--k3")
+        upload(page, "holder-id--k3", photo_of(tmp_path, "first"))
         send(page)
         number = page.locator(".oh-number").first.inner_text()
         people.act(
@@ -80,7 +80,7 @@ def test_row_that_a_correction_adds_brings_its_document(browser, base, people, c
         row = page.locator("[name^=holders-]").first.get_attribute("name").split("-")[1]
         fill_in(page, {f"holders-{row}-{name}": value for name, value in SECOND.items() if name != "id"})
         press(page, "rows.done")
-        upload(page, f"holder-id--{row}")
+        upload(page, f"holder-id--{row}", photo_of(tmp_path, "second"))
         press(page, "correct.submit")
     asked = citizen.get(f"/api/v1/cases/{number}/documents").json()["asked"]
     assert [each["code"] for each in asked if each["files"]] == ["holder-id--k3", f"holder-id--{row}"]

@@ -139,9 +139,11 @@ STEPS = st.lists(st.tuples(st.integers(0, 5), PAUSES, st.booleans()), min_size=1
     deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
-def test_whatever_is_presented_a_family_has_one_live_token_or_has_ended(driver, steps):
+def test_whatever_is_presented_a_family_has_one_live_token_or_has_ended(signed_in, steps):
     """Each step uses one of the tokens again that were issued before, some seconds later, and once or twice at the same
     time."""
+    # a browser and a clock for each example, because the pauses of all examples are longer than a session
+    driver = Driver(signed_in.database, session=signed_in.session, now=signed_in.now)
     first = driver.tokens("app")
     seen, used = [first["refresh_token"]], {}
     alive = True
