@@ -17,8 +17,8 @@ from chassis.db.database import Database
 from chassis.util.chinese_scripts import to_pinyin, to_traditional
 from onehall.local.platform import Platform
 from services.cases.catalogue import document_kinds, listing, yaml_loader
-from services.cases.catalogue.data_import import item_lists
-from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.data_import import importer
+from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.publishing import apply, plan_import
 from services.cases.catalogue.validation import circular_and_strange_proofs
@@ -92,7 +92,7 @@ def _check(items: list[dict[str, Any]], cycles: int) -> float:
 def _sources() -> list[dict[str, Any]]:
     content = REAL_LIST.read_bytes() if REAL_LIST.is_file() else as_csv(rows(MADE))
     shipped = {each.code: each.description for each in yaml_loader.shipped().all()}
-    read = item_lists.ListReader().read([("list", content)], shipped.values())
+    read = importer.ListReader().read([("list", content)], shipped.values())
     return [each for each in read.sources if each["code"] not in shipped]
 
 

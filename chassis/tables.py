@@ -252,7 +252,7 @@ def create_staff_posts(op: Operations) -> None:
 
 def create_city_copy(op: Operations) -> None:
     """Create the table of the city's directory and site settings, as `cases` announces them
-    (`chassis.domain.city_copy`)."""
+    (`chassis.domain.city_replica`)."""
     op.execute(
         """
         CREATE TABLE city_copy (

@@ -25,7 +25,7 @@ MODULES = {
     "audit": "cli.commands.audit_log",
     "bundle": "cli.offline.command",
     "case": "cli.commands.cases",
-    "catalogue": "cli.commands.catalogue",
+    "catalogue": "cli.commands.catalogue.command",
     "changes": "cli.commands.change_log",
     "city": "cli.commands.city",
     "client": "cli.commands.clients",

@@ -13,7 +13,7 @@ VERSION = "0.5.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
 GATED_SERVICES = ("cases", "identity")
-"""The services with features that wait for `onehall upgrade finish` (`chassis.db.finished_releases`)."""
+"""The services with features that wait for `onehall upgrade finish` (`chassis.db.feature_gates`)."""
 
 UNKNOWN = "unknown"
 COMMIT = "ONEHALL_COMMIT"

@@ -22,7 +22,7 @@ from gateway.api.documents.resumable_uploads import TusVersionMiddleware
 from gateway.auth.external_login_client import ExternalLoginClient
 from gateway.auth.sessions import CookieCipher, Cookies, Visits, WebSessions
 from gateway.auth.tokens import Tokens
-from gateway.branding.pictures import SitePictures
+from gateway.branding.picture_uploads import SitePictures
 from gateway.cache import TimedCache
 from gateway.catalogue_cache import Items
 from gateway.files import temp_dirs

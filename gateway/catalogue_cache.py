@@ -21,7 +21,7 @@ MAX_DISTRICTS = 64
 
 @dataclass(frozen=True, slots=True)
 class Cards:
-    """Asks for one card for each service, as people in a district see it (`services.cases.catalogue.cards`)."""
+    """Asks for one card for each service, as people in a district see it (`services.cases.catalogue.item_grouping`)."""
 
     district: str
     variants: bool = False

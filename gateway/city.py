@@ -11,7 +11,7 @@ import itertools
 import logging
 from typing import TYPE_CHECKING, Final
 
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from chassis.util.poll_intervals import scaled
 from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
 from contracts.errors import ServiceUnavailable
@@ -121,7 +121,7 @@ def use(city: City) -> None:
     """Make `city` the current one."""
     global _current
     _current = CurrentCity(city)
-    shared_lists.use(city.get("lists", {}))
+    shared_option_lists.use(city.get("lists", {}))
 
 
 async def refresh(rpc: Calls) -> None:

@@ -29,7 +29,7 @@ MAX_HEADER_LENGTH = 200
 more."""
 
 UNTRANSLATED: ContextVar[set[str]] = ContextVar("untranslated")
-"""The texts that the current page shows in `DEFAULT` for lack of a translation (`gateway.web.untranslated`)."""
+"""The texts that the current page shows in `DEFAULT` for lack of a translation (`gateway.web.lang_attributes`)."""
 
 _FOLDER = Path(__file__).parent / "locales"
 _LOCALES = {"zh-Hans": "zh_Hans_CN", "zh-Hant": "zh_Hant_HK", "en": "en_GB"}

@@ -15,7 +15,7 @@ import pika
 from pika import frame
 from pika.spec import PERSISTENT_DELIVERY_MODE, Basic, BasicProperties
 
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE
 

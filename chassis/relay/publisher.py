@@ -20,7 +20,7 @@ from pika.exceptions import AMQPConnectionError
 
 from chassis.observability import dependency_health, metrics, statusz
 from chassis.relay.batch_publish import Connection
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from chassis.relay.publisher_confirms import Confirms
 from chassis.relay.replay_channel import ReplayChannel
 from chassis.relay.store import OutboxListener, OutboxStore

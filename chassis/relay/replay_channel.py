@@ -11,7 +11,7 @@ import pika
 from pika.exceptions import AMQPConnectionError
 
 from chassis.relay.batch_publish import Connection
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from chassis.relay.publisher_confirms import Confirms
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from chassis.db.postgres import connect
 from chassis.relay.consumer_progress import Watermark
 from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FilterHistory
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from contracts import filters, topology
 from contracts.filters import ANY
 

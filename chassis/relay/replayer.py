@@ -19,7 +19,7 @@ from typing import Any
 from chassis.messaging import broker_topology
 from chassis.observability import metrics
 from chassis.relay.dead_letter_positions import DeadLetterPositions
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_channel import QueueLost
 from chassis.relay.replay_store import Replay, ReplayStore

@@ -13,7 +13,7 @@ import psycopg2
 from chassis.db.postgres import TCP_TIMEOUTS, connect, require_writable
 from chassis.messaging.event_history import LAST_POSITION
 from chassis.relay.filter_history import FilterHistory
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 from contracts import topology
 
 log = logging.getLogger(__name__)

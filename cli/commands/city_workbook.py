@@ -16,7 +16,7 @@ from cli.common.settings_and_databases import identity_database
 from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from contracts.errors import TextChanged
 from contracts.responses.staff_import import StaffImportResult, StaffRow
-from gateway.city_workbook import importing, tasks
+from gateway.city_workbook import importer, sandbox_tasks
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of
 from gateway.i18n import CATALOGUES, Catalogue
@@ -56,7 +56,7 @@ def template(file: Path, filled: bool) -> None:
     if file.exists():
         # it may be the one that somebody has filled in
         raise click.ClickException(translate("workbook.cli-exists", file=file))
-    content = asyncio.run(_filled() if filled else tasks.workbook_of(empty_directory()))
+    content = asyncio.run(_filled() if filled else sandbox_tasks.workbook_of(empty_directory()))
     try:
         file.touch(0o600 if filled else 0o666)
         file.write_bytes(content)
@@ -70,7 +70,7 @@ async def _filled() -> bytes:
     with identity_database().transaction() as session:
         staff = staff_queries.list_for_sheet(session)
         note_change(session, "staff", "workbook", f"downloaded ({len(staff):,} people)")
-    return await tasks.workbook_of(source["directory"], staff)
+    return await sandbox_tasks.workbook_of(source["directory"], staff)
 
 
 def import_workbook(file: Path, *, dry_run: bool, disable_missing: bool, yes: bool, list_all: bool) -> None:
@@ -79,7 +79,7 @@ def import_workbook(file: Path, *, dry_run: bool, disable_missing: bool, yes: bo
     with file.open("rb") as stream:
         content = stream.read(MAX_BYTES + 1)
     with Progress(translate("workbook.cli-checking")):
-        reviewed = asyncio.run(importing.review(content, databases, disable_missing=disable_missing))
+        reviewed = asyncio.run(importer.review(content, databases, disable_missing=disable_missing))
     report = report_of(reviewed, translate, None if list_all else MAX_LISTED)
     _print_findings(translate("workbook.notices"), report.notices)
     if report.errors:
@@ -93,8 +93,8 @@ def import_workbook(file: Path, *, dry_run: bool, disable_missing: bool, yes: bo
         click.confirm(translate("workbook.import"), abort=True)
     try:
         with Progress(translate("workbook.cli-saving")):
-            asyncio.run(importing.save(reviewed, databases))
-    except (importing.Refused, TextChanged) as error:
+            asyncio.run(importer.save(reviewed, databases))
+    except (importer.Refused, TextChanged) as error:
         raise click.ClickException(translate("workbook.cli-changed-meanwhile")) from error
     click.echo(translate("workbook.done"))
     if report.invitations:

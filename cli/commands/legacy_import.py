@@ -29,10 +29,10 @@ from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from services.cases.catalogue import cache as catalogue_cache
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.encryption import ciphers_of
 from services.cases.legacy_import import column_mapping, commands, contacts, export_reader
-from services.cases.legacy_import import updates as legacy_updates
+from services.cases.legacy_import import reimport as legacy_updates
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
 from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
 from services.cases.legacy_import.conversion import ImportedCase

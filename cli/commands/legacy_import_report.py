@@ -10,7 +10,7 @@ from typing import Final
 from services.cases.attachments.domain import printed_in
 from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.legacy_import.open_case_selection import Found
-from services.cases.legacy_import.updates import Updates
+from services.cases.legacy_import.reimport import Updates
 from services.cases.workflow.deadlines import OVERDUE
 
 _MAX_SUMS: Final = 10

@@ -55,7 +55,7 @@ def print_invitations(file: Path, department: str | None, username: str | None, 
     from gateway import city
     from gateway.certificates import pdf
     from gateway.i18n import CATALOGUES
-    from gateway.invitation_slips import texts
+    from gateway.invitation_slips import template_context
 
     if not file.parent.is_dir():
         raise click.BadParameter(f"there is no folder {file.parent}", param_hint="FILE")
@@ -63,10 +63,12 @@ def print_invitations(file: Path, department: str | None, username: str | None, 
     city.use(city_context.current_city())
     offset = 0
     while slips := _slips(department, username, offset):
-        data = texts.template_data(slips, CATALOGUES[language], settings.base_url, ZoneInfo(settings.time_zone))
+        data = template_context.template_data(
+            slips, CATALOGUES[language], settings.base_url, ZoneInfo(settings.time_zone)
+        )
         part = file.with_stem(f"{file.stem}-{offset // MAX_SLIPS + 1}") if offset else file
         try:
-            _write_private(part, pdf.render(data, texts.TEMPLATE))
+            _write_private(part, pdf.render(data, template_context.TEMPLATE))
         except (pdf.RenderingFailed, OSError) as error:
             raise click.ClickException(f"{part} cannot be written: {error}") from error
         click.echo(f"{part}: {len(slips)} invitation{'s' if len(slips) > 1 else ''}")

@@ -6,7 +6,7 @@ import sys
 
 import click
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from cli.common import process_status
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
@@ -38,7 +38,7 @@ def finish(yes: bool) -> None:
         _require_only_this_release()
     for service in services:
         with database_of(service).transaction() as session:
-            finished_releases.add(session, VERSION)
+            feature_gates.add(session, VERSION)
             note_change(session, "upgrade", service, f"to {VERSION} finished")
     click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
 

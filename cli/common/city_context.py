@@ -13,9 +13,9 @@ from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database, identity_database
 from contracts.city import City, Directory, InUse
 from services.cases.catalogue import cache
-from services.cases.catalogue.model import Catalogue
-from services.cases.city import directory, store, texts
-from services.cases.city.editing import Editing
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.city import directory, store, translations
+from services.cases.city.edit_context import Editing
 from services.identity.staff import queries as staff_queries
 
 
@@ -49,7 +49,7 @@ def current_city() -> City:
         is_declared=opened.places_file is not None or version.is_declared,
         undeclared_halls=version.undeclared_halls,
         directory=directory.for_readers(opened.directory_of(version)),
-        site=texts.completed(version.site),
+        site=translations.completed(version.site),
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import database_of
@@ -19,6 +19,6 @@ def list_unfinished_services() -> list[str]:
     unfinished = []
     for service in GATED_SERVICES:
         with database_of(service).transaction() as session:
-            if not finished_releases.is_finished(session, VERSION):
+            if not feature_gates.is_finished(session, VERSION):
                 unfinished.append(service)
     return unfinished

@@ -12,7 +12,7 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities
 from cli.common.identity_context import identity_call
-from services.identity.demo_logins import WECOM, ZHELIBAN, logins, posts
+from services.identity.demo_external_logins import WECOM, ZHELIBAN, logins, posts
 from services.identity.staff import role_sync
 from services.identity.staff.role_mapping_rules import Rules
 from services.identity.upstreams import commands, store

@@ -6,12 +6,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.util import clock
 from contracts.release import VERSION
 from services.cases.catalogue import store
-from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source import publishing, templates
 
 LIST: Final = Path(__file__).with_suffix(".csv")
@@ -31,7 +31,7 @@ def seed_guides(database: Database) -> None:
     with database.transaction() as session:
         if store.has_items(session):
             return
-        is_upgraded = finished_releases.is_finished(session, VERSION)
+        is_upgraded = feature_gates.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     _apply(database, publishing.plan_import(database, sources))
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]

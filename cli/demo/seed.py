@@ -12,8 +12,8 @@ from chassis.db.database import Database
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import OperatorSettings
 from cli.demo.guides import seed_guides
+from services.cases.evidence_sources.demo import seed_registers
 from services.cases.partners.demo import seed_partner
-from services.cases.sources.demo import seed_registers
 from services.cases.standard_texts.demo import seed_texts
 from services.cases.subscriptions import commands as subscriptions
 from services.identity import commands

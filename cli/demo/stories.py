@@ -6,7 +6,7 @@ signs in to a kiosk by phone and rates the service, and then reads in a browser 
 
 More stories follow: a combined application to several departments (`demo_joint`), a case that two regions share
 (`demo_cross_region`), a bad rating that the department deals with (`demo_rating`), and people who sign in with the
-logins that they have (`demo_logins`).
+logins that they have (`demo_external_logins`).
 """
 
 from __future__ import annotations

@@ -32,8 +32,8 @@ from cli.doctor import (
     external_logins,
     hardening,
     impact,
+    initial_setup,
     manual_repairs,
-    new_platform,
     places_file,
     root_causes,
     wrongly_issued_results,
@@ -93,7 +93,7 @@ def _find() -> list[Finding]:
         "logins": external_logins.read,
     }
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
-    of_cases |= {"places": places_file.find, "new": new_platform.find, "upgrade": unfinished_upgrade.find}
+    of_cases |= {"places": places_file.find, "new": initial_setup.find, "upgrade": unfinished_upgrade.find}
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]

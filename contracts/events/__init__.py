@@ -103,6 +103,7 @@ from contracts.events.messages import (
     MessageReceived,
     MessageReferred,
 )
+from contracts.events.queue_tickets import TicketChanged
 from contracts.events.ratings import (
     EncounterEvent,
     EncounterRated,
@@ -148,7 +149,6 @@ from contracts.events.reminders import (
 )
 from contracts.events.results import CaseResultRevoked, ResultIssued
 from contracts.events.staff import StaffAppointed, StaffEvent, StaffLeft
-from contracts.events.tickets import TicketChanged
 
 EVENTS: tuple[type[Event], ...] = (
     CaseSubmitted,

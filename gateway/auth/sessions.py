@@ -68,7 +68,7 @@ tell, and each has its own page for explaining the end."""
 WORK_COUNTS = "onehall_work"
 UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
-(`gateway.web.unread_badge`)."""
+(`gateway.web.layout.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
 TICKET = "onehall_ticket"
 """The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""

@@ -17,7 +17,7 @@ from chassis.util.poll_intervals import scaled
 from contracts.actors import Actor
 from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 from gateway.certificates import pdf, photos
-from gateway.certificates.texts import answer_in_words, template_data
+from gateway.certificates.template_context import answer_in_words, template_data
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.errors import FileRefused
 from gateway.files.images import pdf_page_images

@@ -50,7 +50,7 @@ class RenderingFailed(Exception):
 
 def render(data: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
     """Return a PDF that is made from a template and its data. By default, the template is the document of a result,
-    with the data from `gateway.certificates.texts`.
+    with the data from `gateway.certificates.template_context`.
 
     This keeps a processor busy: call it in a thread.
 

@@ -11,8 +11,8 @@ from typing import Any, Final
 from chassis.domain import directory_errors
 from contracts.responses.staff_import import MAX_ROWS, StaffDifference
 from gateway.city_workbook import layout
-from gateway.city_workbook.importing import DIRECTORY_RULE, Review
-from gateway.city_workbook.plan import Difference, Message, Plan
+from gateway.city_workbook.import_plan import Difference, Message, Plan
+from gateway.city_workbook.importer import DIRECTORY_RULE, Review
 from gateway.i18n import Catalogue
 
 MAX_LISTED: Final = 100

@@ -6,11 +6,11 @@ from typing import Any, Final
 
 from chassis.util.spreadsheets.cells import word
 from contracts.city import InUse
-from gateway.city_workbook import values
+from gateway.city_workbook import cell_values
+from gateway.city_workbook.import_plan import Plan
 from gateway.city_workbook.layout import ROLES
-from gateway.city_workbook.names import Names, name_of
-from gateway.city_workbook.plan import Plan
-from gateway.city_workbook.reading import Row
+from gateway.city_workbook.name_lookup import Names, name_of
+from gateway.city_workbook.reader import Row
 
 _ROLE_OF: Final = {spelling: role for role, words in ROLES.items() for spelling in (role, *words)}
 _KINDS: Final = {"department": "departments", "hall": "halls"}
@@ -24,13 +24,13 @@ def add(plan: Plan, rows: list[Row], names: Names, in_use: InUse) -> None:
         closed = [code for code, entry in entries.items() if entry.get("closed")]
         plan["unavailable"] += [f"{kind}/{code}" for code in (*closed, *sorted(codes - entries.keys()))]
     for row in rows:
-        person: Any = {"row": len(plan["staff"]), "name": values.plain_name(row["name"]), "roles": _roles(row)}
-        texts = {key: values.code_in(row, key) for key in ("username", "staff_number", "phone") if row[key]}
-        texts["email"] = "" if values.is_nothing(row["email"]) else row["email"].removeprefix("mailto:")
+        person: Any = {"row": len(plan["staff"]), "name": cell_values.plain_name(row["name"]), "roles": _roles(row)}
+        texts = {key: cell_values.code_in(row, key) for key in ("username", "staff_number", "phone") if row[key]}
+        texts["email"] = "" if cell_values.is_nothing(row["email"]) else row["email"].removeprefix("mailto:")
         for key, kind in _KINDS.items():
             typed = row[key]
-            if typed and not values.is_nothing(typed):
-                texts[key] = typed if typed in used[kind] else values.resolve(row, key, kind, typed, names) or ""
+            if typed and not cell_values.is_nothing(typed):
+                texts[key] = typed if typed in used[kind] else cell_values.resolve(row, key, kind, typed, names) or ""
         if absent := [key for key in _KINDS if key not in plan["columns"][row.origin["sheet"]]]:
             person["keeps"] = absent
         plan["staff"].append(person | {key: text for key, text in texts.items() if text})
@@ -39,7 +39,9 @@ def add(plan: Plan, rows: list[Row], names: Names, in_use: InUse) -> None:
 
 def _roles(row: Row) -> list[str]:
     typed = row["roles"].replace("兼", "、").replace("和", "、")
-    words = [typed] if word(typed) in _ROLE_OF else [each for part in values.parts_of(typed) for each in part.split()]
+    words = (
+        [typed] if word(typed) in _ROLE_OF else [each for part in cell_values.parts_of(typed) for each in part.split()]
+    )
     for each in words:
         if word(each) not in _ROLE_OF:
             row.refuse("roles", "unknown-role", typed=each)

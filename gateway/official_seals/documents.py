@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from gateway.certificates.download import SEALED_LANGUAGE
-from gateway.certificates.texts import date_line
+from gateway.certificates.template_context import date_line
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed

@@ -58,7 +58,7 @@ from gateway.pages.companies import members, memberships
 from gateway.pages.counter import (
     account_recovery,
     application_form,
-    booked_day,
+    booking_list,
     identity_check,
     queue,
     receipt,
@@ -109,18 +109,18 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
-from gateway.pages.halls import board, bookings, figures, kiosk_tickets
+from gateway.pages.halls import board, bookings, kiosk_tickets, queue_statistics
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
-from gateway.pages.item_editor import agreement as item_agreement
+from gateway.pages.item_editor import basic_details as item_service
+from gateway.pages.item_editor import bundle_agreement as item_agreement
+from gateway.pages.item_editor import bundle_parts as item_parts
 from gateway.pages.item_editor import documents as item_documents
 from gateway.pages.item_editor import new_item, source_file
-from gateway.pages.item_editor import parts as item_parts
 from gateway.pages.item_editor import preview as item_preview
 from gateway.pages.item_editor import procedure as item_procedure
 from gateway.pages.item_editor import questions as item_questions
 from gateway.pages.item_editor import review as item_review
-from gateway.pages.item_editor import service as item_service
 from gateway.pages.item_editor import versions as item_versions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
@@ -212,7 +212,7 @@ for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
     _add(live_updates.router, prefix)
     _add(receipts.router, prefix)
     _add(bookings.router, prefix)
-_add(booked_day.router)
+_add(booking_list.router)
 for prefix in ("", APP_CHANNEL.base):
     _add(preview.router, prefix)
     _add(memberships.router, prefix)
@@ -225,7 +225,16 @@ for prefix in ("", HALL_CHANNEL.base):
     _add(staff_guide.router, prefix)
 for prefix in ("/account", VISIT_CHANNEL.base):
     _add(postal_address.router, prefix)
-for part in (start, sign_in_by_phone, sign_in_by_qr, session_timeout, kiosk_progress, kiosk_tickets, board, figures):
+for part in (
+    start,
+    sign_in_by_phone,
+    sign_in_by_qr,
+    session_timeout,
+    kiosk_progress,
+    kiosk_tickets,
+    board,
+    queue_statistics,
+):
     _add(part.router)
 for part in (device_approval, sign_in_and_visits, app, manifest_and_service_worker, offline):
     _add(part.router)

@@ -48,27 +48,21 @@ from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
 from gateway.rpc.client import rpc_of
 from gateway.settings import GatewaySettings
-from gateway.web import (
-    double_submit_guard,
-    form_recovery,
-    form_rewriting,
-    kiosk_idle_timeout,
-    unread_badge,
-    work_badges,
-)
-from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
+from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout
 from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
+from gateway.web.lang_attributes import with_lang
 from gateway.web.language_preference import save_chosen_language
-from gateway.web.navigation import Link, guide_at, work_of
+from gateway.web.layout import unread_badge, work_badges
+from gateway.web.layout.bounce_banner import mail_to_check, mark_notice_shown
+from gateway.web.layout.navigation import Link, guide_at, work_of
+from gateway.web.layout.sidebar import Sidebar, sidebar_of
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import code_for
 from gateway.web.redirects import page_of
-from gateway.web.sidebar import Sidebar, sidebar_of
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
-from gateway.web.untranslated import with_lang
 
 RECOVERY_PLACEHOLDER = "<!-- unsent -->"
 UTF_8 = (b"utf-8", b"utf8")
@@ -112,9 +106,9 @@ class Page:
         UNTRANSLATED.set(set())
         self.unread: int | None = None
         """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
-        (`gateway.web.unread_badge`)."""
+        (`gateway.web.layout.unread_badge`)."""
         self.work_counts: dict[str, int] = {}
-        """The counts for the staff's sidebar, if this page has new ones (`gateway.web.work_badges`)."""
+        """The counts for the staff's sidebar, if this page has new ones (`gateway.web.layout.work_badges`)."""
         self.unsent: UnsentForm | None = None
         """A form that could not be sent, for example because the session had ended. This page fills it in again."""
         self.is_unseen = False

@@ -29,8 +29,8 @@ from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.dates import expected_on
 from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
+from gateway.web.lang_attributes import with_lang
 from gateway.web.tab_bar import is_form, tab_of
-from gateway.web.untranslated import with_lang
 
 _FOLDER = Path(__file__).parents[1]
 STATIC = _FOLDER / "static"

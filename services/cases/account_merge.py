@@ -21,7 +21,7 @@ from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.drafts.commands import schedule_expiry_after_merge
-from services.cases.halls import retention as tickets
+from services.cases.hall_queue import retention as tickets
 
 RECHECK: Final = "accounts.joined-again"
 """The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""

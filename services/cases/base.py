@@ -17,9 +17,9 @@ from contracts.actors import SYSTEM, Actor
 from contracts.city import City
 from contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.city.live import LiveCity
-from services.cases.cross_region.office_directory import Places
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.city.cache import LiveCity
+from services.cases.cross_region.city_directory import Places
 from services.cases.encryption import ciphers_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction

@@ -16,7 +16,7 @@ from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
 from contracts.actors import COMPANY_PREFIX, is_company
-from services.cases import handler_id_number
+from services.cases import handler_id_masking
 from services.cases.case_number import is_case_number
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
@@ -88,7 +88,7 @@ class NamedForm(TypedDict):
 def named_view(tx: Transaction, case: Case, form: dict[str, Any]) -> NamedForm:
     """Return the form of a case, and whom it is about."""
     item = tx.item(case.item, case.item_version)
-    field, form = item.named_by or "", handler_id_number.mask(handler_id_number.masked_fields(tx, item), form)
+    field, form = item.named_by or "", handler_id_masking.mask(handler_id_masking.masked_fields(tx, item), form)
     company = form.get("company_name") if field == "full_name" and is_company(case.applicant) else None
     answer = company or form.get(field)
     return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}

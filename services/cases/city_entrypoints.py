@@ -17,7 +17,7 @@ from services.cases.base import CATALOGUE, CITY, CasesBase
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.city import commands, queries
 from services.cases.city.announcement import ANNOUNCER
-from services.cases.city.editing import Editing
+from services.cases.city.edit_context import Editing
 
 
 @contextmanager

@@ -6,8 +6,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from contracts.regions import is_within
-from services.cases.catalogue.model import Catalogue
-from services.cases.cross_region.office_directory import Places
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.cross_region.city_directory import Places
 
 Names = dict[str, dict[str, str]]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.cases import store
 from services.cases.case_number import filing_day
 from services.cases.casework import applicant_step_reminders, deadline_timers
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.duplicate_claims.commands import index_filed
 from services.cases.store import Filed, Filing
 from services.cases.transaction import Transaction

@@ -35,7 +35,7 @@ from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers, notes
 from services.cases.catalogue.blank_forms import with_blank_forms
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.consultations import queries as consultations
 from services.cases.consultations.commands import may_ask
 from services.cases.cross_region import issuing_authority

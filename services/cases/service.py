@@ -18,7 +18,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
-from contracts.responses.readiness import CatalogueReadiness
+from contracts.responses.launch_readiness import CatalogueReadiness
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints
@@ -28,12 +28,13 @@ from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
 from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import rpc_in_transaction
+from services.cases.case_system_officials.service import OfficialEntrypoints
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
-from services.cases.catalogue import districts, home_page, listing, readiness, withdrawal
+from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
-from services.cases.catalogue.cards import Folding
-from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.item_grouping import Folding
 from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
@@ -50,25 +51,25 @@ from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import fetchable_documents
 from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
+from services.cases.evidence_sources import store as sources
+from services.cases.external_references.commands import add_reference
+from services.cases.external_references.domain import require_reference
 from services.cases.failed_searches import buffer
 from services.cases.failed_searches.service import FailedSearchEntrypoints
-from services.cases.halls.booking_service import BookingEntrypoints
-from services.cases.halls.service import TicketEntrypoints
+from services.cases.hall_queue.booking_service import BookingEntrypoints
+from services.cases.hall_queue.service import TicketEntrypoints
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
 from services.cases.item_editing.service import ItemEditingEntrypoints
+from services.cases.item_opening.service import OpeningEntrypoints
 from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
 from services.cases.lists.service import ListEntrypoints
-from services.cases.officials.service import OfficialEntrypoints
-from services.cases.opening.service import OpeningEntrypoints
-from services.cases.overview.service import OverviewEntrypoints
+from services.cases.my_cases.service import OverviewEntrypoints
 from services.cases.partners.views import hide_ratings
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.prefilling.service import PrefillingEntrypoints
 from services.cases.progress.service import ProgressEntrypoints
-from services.cases.references.commands import add_reference
-from services.cases.references.domain import require_reference
 from services.cases.registries.metrics import registry_question_oldest_seconds
 from services.cases.reminders.service import ReminderEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
@@ -78,7 +79,6 @@ from services.cases.results import account_merge as result_merge
 from services.cases.results import official_seal_metrics as result_metrics
 from services.cases.results.service import ResultEntrypoints
 from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
-from services.cases.sources import store as sources
 from services.cases.standard_texts.service import StandardTextEntrypoints
 from services.cases.step_records.commands import save_step_record
 from services.cases.undo_entry.service import UndoEntrypoints
@@ -161,18 +161,20 @@ class CasesService(
     def get_guide(self, district: str | None = None) -> dict[str, Any]:
         """Return what the home page shows everybody (`catalogue.guide`)."""
         guide = home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
-        return districts.local_guide(self.catalogue, guide, district or "")
+        return district_selection.local_guide(self.catalogue, guide, district or "")
 
     @rpc
     def get_catalogue_readiness(self) -> CatalogueReadiness:
         with self.transaction() as tx:
-            return readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
+            return launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
 
     @rpc
     def get_offered_at(self, channel: str, district: str | None = None) -> dict[str, Any]:
         """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.guide`)."""
         offered = home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
-        return offered | {"popular": districts.local_links(self.catalogue, offered["popular"], district or "", channel)}
+        return offered | {
+            "popular": district_selection.local_links(self.catalogue, offered["popular"], district or "", channel)
+        }
 
     @rpc
     def get_item(self, code: str, version: int | None = None) -> dict[str, Any]:
@@ -186,7 +188,9 @@ class CasesService(
         else:
             with self.transaction() as tx:
                 item = tx.item(code, version)
-        return self._item_view(catalogue, item) | districts.choice_view(catalogue, item.code, self.places.name_of)
+        return self._item_view(catalogue, item) | district_selection.choice_view(
+            catalogue, item.code, self.places.name_of
+        )
 
     @rpc
     def get_item_preview(

@@ -42,8 +42,8 @@ from chassis.db.prepared_statements import Prepared
 from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import DocumentsUndone
-from contracts.questions import situations
-from services.cases.catalogue.model import ServiceItem
+from contracts.questions import conditional_documents
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OPEN
 
@@ -386,7 +386,11 @@ def load_forms(session: Session, numbers: Sequence[str]) -> dict[str, dict[str, 
 
 def load_resolved(session: Session, number: str, item: dict[str, Any]) -> dict[str, Any]:
     """Return the item with the documents that this case needs. The form is read only if they depend on it."""
-    return situations.resolve(item, load_form(session, number)) if situations.has_conditions(item) else item
+    return (
+        conditional_documents.resolve(item, load_form(session, number))
+        if conditional_documents.has_conditions(item)
+        else item
+    )
 
 
 def lock_case(session: Session, number: str) -> Case | None:

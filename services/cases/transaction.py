@@ -16,8 +16,8 @@ from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from contracts.actors import Actor
 from services.cases.catalogue.cache import VERSIONS
-from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.encryption import Ciphers
 from services.cases.workflow.deadlines import RULES, Rules
 

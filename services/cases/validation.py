@@ -20,8 +20,8 @@ from contracts.id_numbers import is_id_number
 from contracts.identity_documents import recognized
 from contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
 from contracts.telephones import telephone
-from services.cases.answer_rules import broken_rules, has_rules
-from services.cases.answer_rules import is_day as is_day
+from services.cases.answer_validation import broken_rules, has_rules
+from services.cases.answer_validation import is_day as is_day
 
 MAX_BYTES = 65_536
 ROW_BYTES = 2_048

@@ -11,7 +11,7 @@ from chassis.domain.case_responses import CaseView, DueView, HistoryEntry
 from chassis.domain.working_days import Calendar
 from contracts.actors import Actor
 from contracts.encounters import tells_opinion
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import answer_day, due_state
 from services.cases.workflow.roles import is_partner, system_of

@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import cooldown_keys, finished_releases
+from chassis.db import cooldown_keys, feature_gates
 from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo, platform_clients, store
@@ -29,8 +29,8 @@ from services.identity.encryption import hash_secret, new_secret
 from services.identity.form_recovery import store as unsent_store
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import ID_NUMBER, Particulars
+from services.identity.initial_setup import store as first_operator_store
 from services.identity.mandate_requests import store as request_store
-from services.identity.new_platform import store as first_operator_store
 from services.identity.oauth import signing_keys
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.clients import registration_store
@@ -196,7 +196,7 @@ def seed_demo(call: Call, notify_secret: str) -> None:
 def _seed_company(tx: Transaction) -> None:
     session, number = tx.session, str(demo.PARTICULARS[demo.COMPANY_OWNER].id_number)
     owner = persons.find(session, tx.keys.vault, ID_NUMBER, number)
-    if owner is None or not finished_releases.is_finished(session, RELEASE):
+    if owner is None or not feature_gates.is_finished(session, RELEASE):
         return
     companies.lock(session, owner)
     licence = Licence(demo.COMPANY_CODE, demo.COMPANY_NAME, demo.COMPANY_ADDRESS)

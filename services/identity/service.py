@@ -27,10 +27,10 @@ from services.identity.broker_management import Management
 from services.identity.companies.service import CompanyEntrypoints
 from services.identity.counter_presence.service import PresenceEntrypoints
 from services.identity.form_recovery.service import FormRecoveryEntrypoints
+from services.identity.initial_setup.service import NewPlatformEntrypoints
 from services.identity.login.service import SignInEntrypoints
 from services.identity.mandate_requests.service import MandateRequestEntrypoints
 from services.identity.mandates.service import MandateEntrypoints
-from services.identity.new_platform.service import NewPlatformEntrypoints
 from services.identity.notices import store as notices
 from services.identity.oauth.service import ProtocolEntrypoints
 from services.identity.otp.service import CodeEntrypoints

@@ -6,7 +6,7 @@ import asyncio
 import logging
 
 from chassis.db.database import Database
-from chassis.domain.city_copy import COPY, POLL_SECONDS
+from chassis.domain.city_replica import COPY, POLL_SECONDS
 from chassis.util.poll_intervals import scaled
 from contracts.city import Site, Text
 

@@ -39,7 +39,7 @@ from contracts.events import (
     TicketChanged,
     WorkShared,
 )
-from services.notify import bookings, companies, store
+from services.notify import booking_times, company_fan_out, store
 from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
@@ -84,7 +84,7 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     about = (event.applicant, envelope.time, event.number, item)
     text_key, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
     message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
-    companies.add_notification(session, message, NOTIFICATION_CHANNELS)
+    company_fan_out.add_notification(session, message, NOTIFICATION_CHANNELS)
 
 
 def _revocation(event: CaseEvent) -> str | None:
@@ -117,7 +117,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
     problem is solved."""
     event = envelope.data
     if isinstance(event, RaterEvent):
-        companies.add_notification(
+        company_fan_out.add_notification(
             session, store.Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS
         )
         return
@@ -127,7 +127,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
         # the citizen has ended it themselves, or has not answered in time
         return
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, event.number, event.item)
-    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def notify_of_draft(session: Session, envelope: Envelope) -> None:
@@ -137,7 +137,7 @@ def notify_of_draft(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no draft")
     successor = event.successor if isinstance(event, DraftItemWithdrawn) and event.successor != "-" else None
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, successor, event.item)
-    companies.add_notification(session, notice, DEFAULT_CHANNELS)
+    company_fan_out.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
 def notify_of_item(session: Session, envelope: Envelope) -> None:
@@ -146,7 +146,7 @@ def notify_of_item(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ApplyNow):
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
-    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def notify_of_ticket(session: Session, envelope: Envelope) -> None:
@@ -166,11 +166,11 @@ def notify_of_ticket(session: Session, envelope: Envelope) -> None:
         counter=event.counter,
     )
     notice = store.Notice(key, text_key, event.account, envelope.time, item=event.item, ticket=ticket)
-    bookings.record_change(session, event, envelope.time)
+    booking_times.record_change(session, event, envelope.time)
     if text_key not in YOUR_TURN:
-        companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+        company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
     elif clock.now() - envelope.time < TURN_LIFETIME:
-        companies.add_notification(session, notice, EXTRA_CHANNELS)
+        company_fan_out.add_notification(session, notice, EXTRA_CHANNELS)
         store.backdate_deliveries(session, notice)
 
 
@@ -180,7 +180,7 @@ def remind(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ReminderEvent):
         raise TypeError(f"{envelope.type} is no reminder")
     about = (event.applicant, envelope.time, event.number, event.item)
-    companies.add_notification(
+    company_fan_out.add_notification(
         session, store.Notice(envelope.id, envelope.type, *about, answer_by=_answer_by(envelope)), NOTIFICATION_CHANNELS
     )
 
@@ -210,7 +210,7 @@ def notify_writer(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, MessageEvent):
         raise TypeError(f"{envelope.type} is about no message")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, event.message)
-    companies.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def welcome(session: Session, envelope: Envelope) -> None:

@@ -10,7 +10,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import MAINLAND, published
 from chassis.domain.case_responses import CaseView
-from chassis.domain.city_follower import CityFollower
+from chassis.domain.city_replica_sync import CityFollower
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -18,9 +18,9 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from services.notify import (
     applicant_reached_reports,
-    bookings,
+    booking_times,
     commands,
-    companies,
+    company_fan_out,
     delivery_receipts,
     delivery_tracking,
     inbox_threads,
@@ -143,12 +143,12 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("company.members-changed", at_once=True)
     def on_company_members_changed(self, session: Session, envelope: Envelope) -> None:
-        companies.follow_members(session, envelope)
+        company_fan_out.follow_members(session, envelope)
 
     @rpc
     def get_waiting_by_company(self) -> dict[str, int]:
         with self.database.transaction() as session:
-            return companies.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
+            return company_fan_out.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
 
     @on_event("code.issued", at_once=True)
     def on_code_issued(self, session: Session, envelope: Envelope) -> None:
@@ -230,7 +230,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def prune_deliveries(self) -> None:
         delivery_tracking.prune(self.database, self.settings.delivery_days)
         with self.database.transaction() as session:
-            bookings.prune(session)
+            booking_times.prune(session)
 
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)

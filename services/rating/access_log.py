@@ -14,7 +14,7 @@ from chassis.domain.audit_log import CLERK, DataAccess, record_all, viewer_of
 from contracts import access
 from contracts.events import OpinionViewed
 from contracts.regions import is_competent
-from services.rating.tickets.domain import MESSAGE, Ticket
+from services.rating.feedback_tickets.domain import MESSAGE, Ticket
 from services.rating.transaction import Transaction
 
 _OFFICER: Final = "officer"

@@ -11,7 +11,7 @@ from chassis.db.database import Session
 from chassis.domain import places_file
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
-from chassis.domain.city_copy import COPY
+from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock

@@ -10,12 +10,12 @@ from services.rating import access_log, domain, store
 from services.rating.encounters import store as encounters
 from services.rating.encounters.anonymous_queries import may_read_rating
 from services.rating.encounters.views import named_view
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import parties_of
 from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications.store import find_of_case
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import parties_of
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
 

@@ -7,7 +7,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
-from chassis.domain.city_follower import CityFollower
+from chassis.domain.city_replica_sync import CityFollower
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from contracts.envelope import Envelope
@@ -16,16 +16,16 @@ from services.rating.base import rpc_in_transaction
 from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands
 from services.rating.encounters.service import EncounterEntrypoints
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import queries as ticket_queries
+from services.rating.feedback_tickets import staff_departure
+from services.rating.feedback_tickets.domain import MESSAGE, RECTIFICATION
 from services.rating.messages import actions
 from services.rating.messages.queries import SILENCE
 from services.rating.messages.service import MessageEntrypoints
 from services.rating.pictures.service import PictureEntrypoints
 from services.rating.rectifications.service import RectificationEntrypoints
 from services.rating.statistics.service import StatisticsEntrypoints
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import queries as ticket_queries
-from services.rating.tickets import staff_departure
-from services.rating.tickets.domain import MESSAGE, RECTIFICATION
 from services.rating.topics.service import TopicEntrypoints
 
 KIND_OF_LIMIT = {tickets.limit_of(kind): kind for kind in (MESSAGE, RECTIFICATION)}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import BaseModel, Field
 
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from contracts.errors import NotFound, ServiceUnavailable
 from gateway import city
 from gateway.api.router_factory import make_router
@@ -27,7 +27,7 @@ class SharedList(BaseModel):
 @router.get("/{code:code}")
 async def get_shared_list(code: str) -> SharedList:
     """Get all entries of the list that a field names in `x-list`. It can change without a new version of the item."""
-    if not (found := shared_lists.get(code)):
+    if not (found := shared_option_lists.get(code)):
         raise NotFound("list", code) if city.current().is_known else ServiceUnavailable("cases")
     return SharedList(
         items=[

@@ -10,7 +10,7 @@ from fastapi import Header, Path, Query, Request, Security
 from pydantic import BaseModel, ConfigDict, Field
 
 from contracts.actors import TICKETS_SCOPE, Actor
-from contracts.responses.tickets import TicketView
+from contracts.responses.queue_tickets import TicketView
 from gateway.api.authentication import Services, get_actor
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import DAY_FORMAT, LanguageText, Text

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from gateway.certificates import download
-from gateway.certificates.texts import script_of
+from gateway.certificates.template_context import script_of
 from gateway.exports.statistics.queries import PublicStatistics, share
 from gateway.i18n import Catalogue
 

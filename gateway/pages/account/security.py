@@ -17,7 +17,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
 from contracts.typed import without_blanks_around
 from gateway.auth.sessions import CEREMONY, SESSION
-from gateway.branding.authenticators import named_totp_offer
+from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
 from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result

@@ -13,7 +13,7 @@ from contracts.responses.staff_invitations import MAX_SLIPS
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head
-from gateway.invitation_slips import texts
+from gateway.invitation_slips import template_context
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import office_hint
 from gateway.rpc_methods import identity
@@ -54,9 +54,9 @@ async def _print(page: Page, back: str, department: str | None, subject: str | N
     if not slips:
         return RedirectResponse(back, 303)
     state = page.request.app.state
-    data = texts.template_data(slips, page.translate, state.settings.base_url, state.zone)
+    data = template_context.template_data(slips, page.translate, state.settings.base_url, state.zone)
     headers = download.HEADERS | {"Content-Disposition": dated_attachment("invitations", state.zone, "pdf")}
-    return Response(await download.make(data, texts.TEMPLATE), media_type="application/pdf", headers=headers)
+    return Response(await download.make(data, template_context.TEMPLATE), media_type="application/pdf", headers=headers)
 
 
 @router.post("/{subject:uuid}/invite")

@@ -20,7 +20,7 @@ from gateway.auth.sessions import ACTING, APP, CLERK, SIGN_IN, SIGN_IN_SECONDS, 
 from gateway.http.head_requests import is_head
 from gateway.rpc_methods import identity
 from gateway.web import form_recovery
-from gateway.web.navigation import start_of
+from gateway.web.layout.navigation import start_of
 from gateway.web.page import Page
 from gateway.web.redirects import local_path
 

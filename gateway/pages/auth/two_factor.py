@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
-from gateway.branding.authenticators import named_totp_offer
+from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name

@@ -10,7 +10,7 @@ from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile, HistoryEntry
 from contracts.correction_reasons import OTHER, with_reason
-from contracts.questions import Form, situations
+from contracts.questions import Form, conditional_documents
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN
@@ -322,7 +322,7 @@ def _things(name: str, given: list[Any], file: CaseFile, translate: Catalogue) -
     """Return the checkboxes of an action. Each is a tuple: the name of its field, its value, and its label."""
     if name not in (*_MISSING, "pass_on"):
         return []
-    names = {each["code"]: translate.pick(each["name"]) for each in situations.all_documents(file["item"])}
+    names = {each["code"]: translate.pick(each["name"]) for each in conditional_documents.all_documents(file["item"])}
     if name == "pass_on":
         return [("missing", code, names.get(code, code)) for code in given]
     if name == "request_correction" and "again" in file:

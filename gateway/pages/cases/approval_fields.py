@@ -8,12 +8,12 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from chassis.domain.case_responses import CaseFile
 from contracts import typed
 from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
 from contracts.questions.question import questions_of
-from gateway.certificates.texts import granted_in_words
+from gateway.certificates.template_context import granted_in_words
 from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
@@ -86,7 +86,7 @@ def granted_in(posted: FormData) -> dict[str, Any] | None:
         if f"{name}[]" in marks:
             return [*map(str, posted.getlist(_PREFIX + name))]
         if name in lists:
-            return shared_lists.get(lists[name]).find(text) or text
+            return shared_option_lists.get(lists[name]).find(text) or text
         return _YES_OR_NO.get(text, text) if name in marks else text
 
     typed = {name.removeprefix(_PREFIX): text_in(posted, name) for name in names_in(posted)}

@@ -9,7 +9,7 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from contracts.errors import InvalidInput
-from gateway.certificates.texts import answer_in_words
+from gateway.certificates.template_context import answer_in_words
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import Page, text_in

@@ -31,10 +31,10 @@ from gateway.pages.documents.attachments import (
     split_document_errors,
     url_after_upload,
 )
-from gateway.pages.documents.unsent_answers import with_answers
-from gateway.pages.forms.rows import page_of_row, pressed_row, row_of, with_lists
+from gateway.pages.documents.correction_documents import with_answers
+from gateway.pages.forms.full_form_parser import passed_on, posted_over
+from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.forms.whole_form import passed_on, posted_over
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of

@@ -14,7 +14,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import CaseFile, CaseView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
-from gateway.certificates.texts import in_words
+from gateway.certificates.template_context import in_words
 from gateway.pages.cases import (
     action_forms,
     applicant_view,

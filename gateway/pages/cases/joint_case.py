@@ -12,9 +12,9 @@ from gateway.pages.cases.corrections import FROM_ROW, row_page
 from gateway.pages.documents.attachments import described, is_attached
 from gateway.pages.documents.declarations import declared
 from gateway.pages.documents.evidence import unused_in_parts
-from gateway.pages.forms.rows import pressed_row, with_lists
+from gateway.pages.forms.full_form_parser import posted_over
+from gateway.pages.forms.repeating_groups import pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.forms.whole_form import posted_over
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts

@@ -29,7 +29,7 @@ from gateway.pages.cases import (
 from gateway.pages.cases.action_forms import Choice, Correction
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.row_documents import rows_of_documents
-from gateway.pages.forms.rows import group_of, row_of
+from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in

@@ -21,7 +21,7 @@ from gateway.pages.cases import approval_fields, refusal_confirmation
 from gateway.pages.cases.worklist_rows import rows_of
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, rating
-from gateway.web import work_badges
+from gateway.web.layout import work_badges
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/work")

@@ -10,7 +10,7 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.responses.readiness import CatalogueReadiness, StaffReadiness
+from contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.rpc_methods import cases, identity

@@ -16,7 +16,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.city import KINDS, CitySource, Site
 from contracts.errors import InvalidInput, TextChanged
 from gateway import city
-from gateway.branding import pictures
+from gateway.branding import picture_uploads
 from gateway.branding.current import overrides
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
@@ -45,7 +45,7 @@ class Draft:
 
     @property
     def removed(self) -> list[str]:
-        return [name for name in pictures.CLEANERS if f"remove-{name}" in self.posted]
+        return [name for name in picture_uploads.CLEANERS if f"remove-{name}" in self.posted]
 
 
 @router.get("")
@@ -89,10 +89,10 @@ async def _read(page: Page) -> tuple[FormData, dict[str, bytes]]:
     form = FileForm(page.request)
     is_operator = page.visitor is not None and "operator" in page.visitor.actor.roles
     while await form.next_file():
-        if is_operator and form.file_name and form.name in pictures.CLEANERS:
+        if is_operator and form.file_name and form.name in picture_uploads.CLEANERS:
             content = bytearray()
             async for piece in form.pieces():
-                content += piece if len(content) <= pictures.MAX_UPLOAD_BYTES else b""
+                content += piece if len(content) <= picture_uploads.MAX_UPLOAD_BYTES else b""
             files[form.name] = bytes(content)
     page.request.state.has_files = bool(files)
     page.require_same_opener(form.fields)
@@ -103,7 +103,7 @@ async def _read(page: Page) -> tuple[FormData, dict[str, bytes]]:
 
 async def _check_pictures(page: Page, draft: Draft, files: dict[str, bytes]) -> None:
     _, scanner = page.request.app.state.file_parts
-    for name in pictures.CLEANERS:
+    for name in picture_uploads.CLEANERS:
         content = files.get(name)
         if content is None and name not in draft.removed:
             # it has been in the browser, so it is checked again
@@ -112,7 +112,7 @@ async def _check_pictures(page: Page, draft: Draft, files: dict[str, bytes]) -> 
         if content is None:
             continue
         try:
-            draft.pictures[name] = base64.b64encode(await pictures.checked(name, content, scanner)).decode()
+            draft.pictures[name] = base64.b64encode(await picture_uploads.checked(name, content, scanner)).decode()
         except FileRefused as refused:
             draft.faults[name] = _why_refused(page, refused.reason)
         except ScannerUnavailable:
@@ -121,7 +121,7 @@ async def _check_pictures(page: Page, draft: Draft, files: dict[str, bytes]) -> 
 
 def _why_refused(page: Page, reason: str) -> str:
     if reason == "too-large":
-        return page.translate("rule.file.size", value=pictures.MAX_UPLOAD_BYTES // 2**20)
+        return page.translate("rule.file.size", value=picture_uploads.MAX_UPLOAD_BYTES // 2**20)
     if reason in ("empty", "broken", "image-size", "virus"):
         return describe_error({"pointer": "", "rule": "file", "value": reason}, page.translate)
     return page.translate("city-site.no-picture")
@@ -129,7 +129,9 @@ def _why_refused(page: Page, reason: str) -> str:
 
 async def _save(page: Page, source: CitySource, draft: Draft) -> None:
     digests = {name: hashlib.sha256(base64.b64decode(each)).hexdigest() for name, each in draft.pictures.items()}
-    kept = {name: each for name, each in source["site"].items() if name in pictures.CLEANERS.keys() - draft.removed}
+    kept = {
+        name: each for name, each in source["site"].items() if name in picture_uploads.CLEANERS.keys() - draft.removed
+    }
     site = cast(Site, {**site_form.site_of(draft.fields.typed), **kept, **digests})
     contents = {digests[name]: each for name, each in draft.pictures.items()}
     await page.call_as_oneself(cases.save_site, site, source["revision"], contents)

@@ -2,13 +2,13 @@
 
 from typing import Final
 
-from gateway.pages.city import checklist, entries, first_operator, lines, overview, workbook
+from gateway.pages.city import checklist, entries, first_operator, overview, queue_setup, workbook
 
 ROUTERS: Final = (
     checklist.router,
     first_operator.router,
     overview.router,
     workbook.router,
-    lines.router,
+    queue_setup.router,
     entries.router,
 )

@@ -20,8 +20,8 @@ from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, emp
 from contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
 from contracts.responses.staff_import import StaffImportResult, StaffRow
 from gateway import city
-from gateway.city_workbook import importing, tasks
-from gateway.city_workbook.importing import Review
+from gateway.city_workbook import importer, sandbox_tasks
+from gateway.city_workbook.importer import Review
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import LIMITS, report_of
 from gateway.files.download_names import attachment
@@ -68,7 +68,9 @@ async def show_upload(page: ThisPage) -> Response:
 @router.get("/template.xlsx", dependencies=[MayBeSaved])
 async def download_template(page: ThisPage) -> Response:
     _require_operator(page)
-    return _download(await tasks.workbook_of(empty_directory()), page.translate("workbook.template-file"), "template")
+    return _download(
+        await sandbox_tasks.workbook_of(empty_directory()), page.translate("workbook.template-file"), "template"
+    )
 
 
 @router.get("/filled.xlsx", dependencies=[MayBeSaved])
@@ -77,7 +79,7 @@ async def download_filled(page: ThisPage) -> Response:
     staff = await Owner(page, HERE).call(identity.list_staff_for_sheet)
     source = await page.call(cases.get_city_source)
     name = page.translate("workbook.filled-file") + f"-{clock.now().astimezone(page.request.app.state.zone).date()}"
-    return _download(await tasks.workbook_of(source["directory"], staff), name, "city")
+    return _download(await sandbox_tasks.workbook_of(source["directory"], staff), name, "city")
 
 
 @router.post("")
@@ -95,7 +97,7 @@ async def preview(page: ThisPage) -> Response:
         return _render(page, 422, fault=page.translate("workbook.choose-file"))
     disable_missing = "disable_missing" in form.fields
     try:
-        reviewed = await importing.review(bytes(content), _Services(page), disable_missing=disable_missing)
+        reviewed = await importer.review(bytes(content), _Services(page), disable_missing=disable_missing)
     except ServiceUnavailable:
         return _render(page, 503, fault=page.translate("workbook.not-checked"))
     return await _preview(page, bytes(content), reviewed)
@@ -117,13 +119,13 @@ async def confirm(page: ThisPage) -> Response:
 
 async def _import(page: Page, shown: dict[str, Any]) -> Response:
     content, services = shown["content"], _Services(page)
-    reviewed = await importing.review(content, services, disable_missing=shown["disable_missing"])
+    reviewed = await importer.review(content, services, disable_missing=shown["disable_missing"])
     if reviewed.digest != shown["digest"] or reviewed.plan["errors"]:
         return await _preview(page, content, reviewed, has_changed=True)
     try:
-        await importing.save(reviewed, services)
-    except (importing.Refused, TextChanged):
-        reviewed = await importing.review(content, services, disable_missing=shown["disable_missing"])
+        await importer.save(reviewed, services)
+    except (importer.Refused, TextChanged):
+        reviewed = await importer.review(content, services, disable_missing=shown["disable_missing"])
         return await _preview(page, content, reviewed, has_changed=True)
     await city.refresh(page.rpc)
     done = "invited" if any(each["invitation"] for each in reviewed.staff) else "saved"

@@ -30,7 +30,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from contracts.questions import Form, situations
+from contracts.questions import Form, conditional_documents
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -52,9 +52,9 @@ from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, ope
 from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import Field
-from gateway.pages.forms.rows import changes_in, pressed_row, with_lists
+from gateway.pages.forms.full_form_parser import posted_over
+from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.forms.whole_form import posted_over
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
@@ -148,7 +148,7 @@ async def _show_new_documents(
     page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
 ) -> Response | None:
     """Save the form and show it again if its answers ask for documents that the clerk could not tick yet."""
-    rules = situations.unresolved(item)
+    rules = conditional_documents.unresolved(item)
     shown = text_in(posted, "_documents").split()
     if "_documents" not in posted or all(each.code in shown for each in Form.of(rules).documents_for(form.content)):
         return None

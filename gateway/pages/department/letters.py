@@ -15,7 +15,7 @@ from contracts.errors import InvalidInput, NotFound
 from gateway import letters
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
-from gateway.letters import texts
+from gateway.letters import template_context
 from gateway.problems import describe_error
 from gateway.rpc_methods import notify
 from gateway.web.download_fallback import MayBeSaved
@@ -65,7 +65,7 @@ async def print_batch(page: ThisPage, batch: UUID) -> Response:
     except NotFound:
         return RedirectResponse(f"{HERE}?done=gone", 303)
     today = clock.now().astimezone(page.request.app.state.zone).date()
-    document = await download.make(texts.template_data(printed["items"], page.translate, today), TEMPLATE)
+    document = await download.make(template_context.template_data(printed["items"], page.translate, today), TEMPLATE)
     headers = {"Content-Disposition": dated_attachment("letters", page.request.app.state.zone, "pdf")}
     return Response(document, media_type="application/pdf", headers=download.HEADERS | headers)
 

@@ -14,7 +14,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.i18n import Catalogue
-from gateway.web.navigation import GUIDE
+from gateway.web.layout.navigation import GUIDE
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter()

@@ -16,7 +16,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
@@ -342,6 +342,6 @@ async def read_document(page: ThisPage, file: str) -> Response:
 def document_names(item: dict[str, Any], translate: Catalogue) -> dict[str, str]:
     return {
         document["code"]: translate.pick(document["name"])
-        for document in situations.all_documents(item)
+        for document in conditional_documents.all_documents(item)
         if "code" in document
     }

@@ -22,7 +22,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
-from gateway.pages.documents.unsent_answers import views_of
+from gateway.pages.documents.correction_documents import views_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage

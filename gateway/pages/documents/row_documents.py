@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.questions import Form, situations
+from contracts.questions import Form, conditional_documents
 from contracts.questions.form import Row
 from gateway.masking import is_identifier
 
@@ -14,7 +14,11 @@ def rows_of_documents(item: dict[str, Any], answers: Mapping[str, Any]) -> dict[
     """Return the row of each document that has one, by the document's code. `item` is resolved."""
     if "document_rules" not in item:
         return {}
-    return {each.code: each.row for each in Form.of(situations.unresolved(item)).documents_for(answers) if each.row}
+    return {
+        each.code: each.row
+        for each in Form.of(conditional_documents.unresolved(item)).documents_for(answers)
+        if each.row
+    }
 
 
 def owners_of_documents(item: dict[str, Any], answers: Mapping[str, Any]) -> dict[str, str]:

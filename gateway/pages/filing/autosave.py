@@ -14,7 +14,7 @@ from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.fields import as_posted
-from gateway.pages.forms.rows import changes_in, row_of
+from gateway.pages.forms.repeating_groups import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_prefilled

@@ -19,10 +19,10 @@ from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing import quick_filing
+from gateway.pages.filing.applicant_choice import ask_for_whom
 from gateway.pages.filing.autosave import BEFORE_DRAFT, save_whole
 from gateway.pages.filing.draft_context import ALL, draft_url
 from gateway.pages.filing.eligibility import DESPITE, Start, get_start
-from gateway.pages.filing.for_whom import ask_for_whom
 from gateway.pages.filing.questions import save_first, show_first
 from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.rpc_methods import cases

@@ -15,7 +15,7 @@ from contracts.questions import Form
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.forms.fields import Field, shown_value
-from gateway.pages.forms.rows import REMOVE, group_of, is_row, page_of_row, with_changes
+from gateway.pages.forms.repeating_groups import REMOVE, group_of, is_row, page_of_row, with_changes
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import source_of

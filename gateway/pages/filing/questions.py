@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile, SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
@@ -24,7 +24,7 @@ from gateway.pages.filing.draft_context import (
     url_after_row_button,
 )
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
-from gateway.pages.forms.rows import changes_in, pressed_row, with_changes, with_lists
+from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.edit_conflicts import show_unsaved
@@ -98,7 +98,7 @@ def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[s
     answered = {"id": draft, "revision": 0, "updated_at": None, "form": answers}
     # nothing is saved yet, so this has only what the pages of questions read
     return DraftContext(
-        page, cast(DraftFile, {"draft": answered, "item": situations.resolve(item, answers), "faults": []})
+        page, cast(DraftFile, {"draft": answered, "item": conditional_documents.resolve(item, answers), "faults": []})
     )
 
 
@@ -196,7 +196,9 @@ def _page(
         back=_before(opened, group),
         own_url=url,
         sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
-        chosen=ChosenSituation.of(situations.unresolved(item), page.request.query_params).fields if is_first else [],
+        chosen=ChosenSituation.of(conditional_documents.unresolved(item), page.request.query_params).fields
+        if is_first
+        else [],
         first=group if is_first else None,
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),

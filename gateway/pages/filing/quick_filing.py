@@ -27,7 +27,7 @@ from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.filing.eligibility import Start, get_start
 from gateway.pages.forms.fields import Field, Section, build_field
-from gateway.pages.forms.rows import changes_in
+from gateway.pages.forms.repeating_groups import changes_in
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases

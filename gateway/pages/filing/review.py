@@ -40,7 +40,7 @@ from gateway.pages.filing.draft_context import DraftContext, draft_url, open_dra
 from gateway.pages.filing.questions import BACK, autocomplete_for
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import shown_value
-from gateway.pages.forms.rows import changes_in, pressed_row, row_of, with_lists
+from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options

@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 from starlette.datastructures import ImmutableMultiDict
 
-from contracts.questions import Condition, Form, Question, decimals, situations
+from contracts.questions import Condition, Form, Question, conditional_documents, decimals
 from gateway.web.page import Page
 
 PREFIX: Final = "_if."
@@ -31,7 +31,7 @@ class ChosenSituation:
     @classmethod
     def of(cls, item: Mapping[str, Any], sent: ImmutableMultiDict[str, Any]) -> ChosenSituation:
         """Read the choice. Values that the item does not offer are ignored, because the link may be old."""
-        form = situations.form_of(item) if situations.has_conditions(item) else Form({})
+        form = conditional_documents.form_of(item) if conditional_documents.has_conditions(item) else Form({})
         named = {name for each in form.documents for name in each.asked_if.one_of}
         questions = [
             each for name, each in form.questions.items() if name in named and each.choices and not each.asked_if

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Any, Final
 
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from contracts.questions import Kind, decimals, kind_of
 from contracts.questions.question import DECIMALS, ONE_LINE
 from contracts.typed_forms import as_meant
@@ -86,7 +86,7 @@ class Field:
     doubt_mark: str = ""
     """The checksum that the form posts to say that its reader has seen the warning."""
     listed: RowList | None = None
-    """The list of a repeating group (`gateway.pages.forms.rows.with_lists`)."""
+    """The list of a repeating group (`gateway.pages.forms.repeating_groups.with_lists`)."""
     kind: Kind = "text"
     schema: Mapping[str, Any] = field(default_factory=dict)
     unit: str = ""
@@ -110,9 +110,9 @@ class Field:
         return decimals.unit_of(self.schema)
 
     @property
-    def entries(self) -> shared_lists.ChoiceList:
+    def entries(self) -> shared_option_lists.ChoiceList:
         """The shared list. It is not copied into `choices`, because each of 200 rows may have thousands of entries."""
-        return shared_lists.get(self.schema.get("x-list", ""))
+        return shared_option_lists.get(self.schema.get("x-list", ""))
 
     @property
     def proposals(self) -> list[str]:
@@ -227,7 +227,7 @@ def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str
 
 
 def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = None) -> tuple[Choice, ...]:
-    if "x-list" in schema and len(entries := shared_lists.get(schema["x-list"])) < SEARCH_FROM:
+    if "x-list" in schema and len(entries := shared_option_lists.get(schema["x-list"])) < SEARCH_FROM:
         return tuple(Choice(*each) for each in entries.options(translate.language, chosen))
     if schema.get("type") == "boolean":
         return (Choice(_TRUE, translate("form.yes")), Choice(_FALSE, translate("form.no")))
@@ -279,7 +279,7 @@ def value_of(schema: Mapping[str, Any], posted: list[Any]) -> Any:
     if schema.get("type") == "boolean":
         return {_TRUE: True, _FALSE: False}.get(values[0], values[0])
     if "x-list" in schema:
-        return shared_lists.get(schema["x-list"]).find(values[0]) or values[0]
+        return shared_option_lists.get(schema["x-list"]).find(values[0]) or values[0]
     return values if is_list else values[0]
 
 

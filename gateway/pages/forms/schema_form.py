@@ -37,7 +37,7 @@ class FilledForm:
     translate: Catalogue
     other_faults: tuple[str, ...] = ()
     row_changes: str = ""
-    """What a correction has changed in rows so far (`gateway.pages.forms.whole_form`)."""
+    """What a correction has changed in rows so far (`gateway.pages.forms.full_form_parser`)."""
 
     @classmethod
     def empty(cls, item: dict[str, Any], translate: Catalogue) -> FilledForm:

@@ -9,8 +9,8 @@ from typing import Any, Final
 from markupsafe import Markup
 
 from gateway.i18n import Catalogue
+from gateway.web.lang_attributes import with_lang
 from gateway.web.templates import TEMPLATES
-from gateway.web.untranslated import with_lang
 
 FEW: Final = 20
 """Up to this number of services, the home page shows no themes. The services fit on one page of the list, so nobody

@@ -9,7 +9,7 @@ from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.forms.chosen_situation import ChosenSituation
-from gateway.pages.home.guide_prose import paragraphs
+from gateway.pages.home.guide_paragraphs import paragraphs
 from gateway.pages.home.procedure_diagram import draw, limit_in_words
 from gateway.web.page import Page, ThisPage
 from gateway.web.qr_codes import inline_svg

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any, Final
 
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 
 Questions = dict[str, dict[str, Any]]
@@ -32,7 +32,7 @@ def leading_questions(e: Editing) -> Questions:
     """Return what is asked before the first section, and can be tested."""
     found: Questions = {}
     if choices := {each["code"]: each["name"] for each in e.get(("situations",), ())}:
-        found[situations.QUESTION] = {"title": situations.TITLE, "choices": choices}
+        found[conditional_documents.QUESTION] = {"title": conditional_documents.TITLE, "choices": choices}
     if "birth_date" in (e.get(("applicant",)) or ()):
         found["birth_date"] = {"title": e.t("editor.known-birth-date"), "kind": "date"}
     return found

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from chassis.domain import material_names
-from gateway.pages.item_editor import conditions, frame, paste
+from chassis.domain import document_name_detection
+from gateway.pages.item_editor import conditions, paste_parser, router_factory
 from gateway.pages.item_editor.conditions import Questions
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 
@@ -84,12 +84,12 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     rare = partial(Field, is_rare=True)
     yield rare((*path, "may_follow"), t("editor.may-follow"), "flag")
     yield rare((*path, "may_be_declared"), t("editor.may-be-declared"), "flag")
-    yield rare((*path, "is_form"), t("editor.is-form"), "flag", default=material_names.is_form(name))
+    yield rare((*path, "is_form"), t("editor.is-form"), "flag", default=document_name_detection.is_form(name))
     yield rare(
         (*path, "is_own_id"),
         t("editor.is-own-id"),
         "flag",
-        default=material_names.is_own_id(name) and not e.get((*path, "for_each")),
+        default=document_name_detection.is_own_id(name) and not e.get((*path, "for_each")),
     )
     moments = {"filing": t("editor.at-filing"), "acceptance": t("editor.at-acceptance")}
     yield rare((*path, "needed"), t("editor.needed-by"), "select", options=moments, default="filing")
@@ -115,12 +115,14 @@ def _proofs(e: Editing, path: Path) -> Iterator[Field]:
 
 
 def _paste(e: Editing, text: str) -> str:
-    lines = paste.lines_of(text)
+    lines = paste_parser.lines_of(text)
     if not lines:
         raise Refused(e.t("editor.paste-nothing"))
     documents = e.get(("documents",)) or {}
     for line in lines:
-        rest, is_optional = paste.without_note(paste.without_note(line, "必要")[0], "选交|可不交|非必要|选填")
+        rest, is_optional = paste_parser.without_note(
+            paste_parser.without_note(line, "必要")[0], "选交|可不交|非必要|选填"
+        )
         name, _, hint = rest.partition("\t")
         code = e.new_code("m-")
         given = {"name": name, "hint": " ".join(hint.split()), "optional": is_optional}
@@ -129,4 +131,4 @@ def _paste(e: Editing, text: str) -> str:
     return f"document-{code}" if len(lines) == 1 else ""
 
 
-router = frame.router_of("documents", cards)
+router = router_factory.router_of("documents", cards)

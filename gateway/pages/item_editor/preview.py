@@ -11,12 +11,12 @@ from starlette.datastructures import FormData
 from starlette.responses import HTMLResponse, Response
 
 from gateway.certificates import download
-from gateway.certificates.texts import template_data
+from gateway.certificates.template_context import template_data
 from gateway.http.content_security_policy import PREVIEW_POLICY
 from gateway.pages.cases.detail import show_page
-from gateway.pages.forms.rows import page_of_row, pressed_row, with_lists
+from gateway.pages.forms.full_form_parser import ROW_CHANGES, passed_on, posted_over
+from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.pages.forms.whole_form import ROW_CHANGES, passed_on, posted_over
 from gateway.pages.home.service_item import render_item
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Final
 
 from gateway import city
-from gateway.pages.item_editor import frame, paste
+from gateway.pages.item_editor import paste_parser, router_factory
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
     answers,
@@ -109,7 +109,7 @@ def _index_of_decision(e: Editing) -> int | None:
 
 def _add_steps(e: Editing, text: str) -> str:
     """New steps come before the decision. Otherwise adding a site visit would make that the step which decides."""
-    if not (names := paste.lines_of(text)):
+    if not (names := paste_parser.lines_of(text)):
         raise Refused(e.t("item-card.nothing-typed"))
     earlier = list(e.get(("steps",), ()))
     decision = {"name": _DECISION} if _index_of_decision(e) is None else earlier.pop()
@@ -145,4 +145,4 @@ def _result(e: Editing) -> Iterator[Field]:
     yield field(e, "result.renewable_days_before_end", "number", is_rare=True)
 
 
-router = frame.router_of("procedure", cards)
+router = router_factory.router_of("procedure", cards)

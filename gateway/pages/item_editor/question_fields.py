@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any, Final
 
-from chassis.domain import shared_lists
-from gateway.pages.item_editor import conditions, paste
+from chassis.domain import shared_option_lists
+from gateway.pages.item_editor import conditions, paste_parser
 from gateway.pages.item_editor.conditions import NUMBERS, OPERATIONS, Questions, choices_of, kind_of
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 
@@ -82,7 +82,7 @@ def _fields_of_kind(e: Editing, path: Path, question: dict[str, Any], earlier: Q
             labels = list(choices_of(question).values())
             yield Field(at, t("editor.choices"), "lines", value=labels, write=partial(_set_choices, e, path))
         elif key == "list":
-            lists = {code: t.word("editor.label-list", code) for code in shared_lists.codes()}
+            lists = {code: t.word("editor.label-list", code) for code in shared_option_lists.codes()}
             yield Field(at, t("editor.list"), "select", options=lists, write=write)
         elif key == "not_after":
             days = {code: chinese(each.get("title")) for code, each in earlier.items() if kind_of(each) == "date"}
@@ -118,11 +118,11 @@ def _set_choices(e: Editing, path: Path, lines: list[str]) -> None:
     question = e.get(path)
     previous = choices_of(question)
     known = set(map(chinese, previous.values()))
-    labels = [label for line in lines for label in ([line] if line in known else paste.lines_of(line))]
+    labels = [label for line in lines for label in ([line] if line in known else paste_parser.lines_of(line))]
     if len(labels) == 1 and labels[0] not in known:
         # written on one line, as in a pasted form
-        labels = paste.entries_in(labels[0])
-    choices = paste.choices_from(previous, labels)
+        labels = paste_parser.entries_in(labels[0])
+    choices = paste_parser.choices_from(previous, labels)
     is_reworded = any(previous.get(code, label) != label for code, label in choices.items())
     is_list = isinstance(question["choices"], list) and not is_reworded
     _set_rule(e, path, "choices", list(choices.values()) if is_list else choices)

@@ -8,7 +8,7 @@ from itertools import count
 from typing import Any, Final
 
 from contracts.questions.company import COMPANY_ANSWERS
-from gateway.pages.item_editor import conditions, frame, paste, question_fields
+from gateway.pages.item_editor import conditions, paste_parser, question_fields, router_factory
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 
@@ -63,7 +63,7 @@ def _leading(e: Editing) -> Iterator[Card]:
     if previous := {each["code"]: each["name"] for each in e.get(("situations",), ())}:
 
         def write(labels: list[str]) -> None:
-            choices = paste.choices_from(previous, labels).items()
+            choices = paste_parser.choices_from(previous, labels).items()
             e.put(("situations",), [{"code": code, "name": name} for code, name in choices] or None)
 
         names = Field(("situations",), t("editor.choices"), "lines", value=previous.values(), write=write)
@@ -158,10 +158,13 @@ def _adding(e: Editing, path: Path) -> Action:
 def _paste(e: Editing, path: Path, text: str) -> str:
     """Add a question for each line. Where sections are possible, a heading begins one."""
     has_sections = path[:-1] in ((), ("asks",))
-    lines = paste.form_lines_of(text) if has_sections else paste.lines_of(text)
+    lines = paste_parser.form_lines_of(text) if has_sections else paste_parser.lines_of(text)
     if not lines:
         raise Refused(e.t("editor.paste-nothing"))
-    entries = [(has_sections and paste.heading_in(line)) or paste.question_in(line) for line in lines[: MAX_PASTED + 1]]
+    entries = [
+        (has_sections and paste_parser.heading_in(line)) or paste_parser.question_in(line)
+        for line in lines[: MAX_PASTED + 1]
+    ]
     if len(lines) + sum(len(each.get("rows", ())) for each in entries if isinstance(each, dict)) > MAX_PASTED:
         raise Refused(e.t("editor.paste-too-many", limit=MAX_PASTED))
     path, codes = path or ("asks", _SECTION), []
@@ -186,7 +189,7 @@ def _add_section(e: Editing) -> str:
 
 def _add_group(e: Editing, name: str, _: str) -> str:
     code, *others = _paste(e, (), GROUPS[name]).split(",")[1:]
-    section = e.get(("asks", paste.heading_in(GROUPS[name].partition("\n")[0])))
+    section = e.get(("asks", paste_parser.heading_in(GROUPS[name].partition("\n")[0])))
     columns = section[code].get("rows", {})
     for amount in (each for each in others if kind_of(columns.get(each, {})) == "amount"):
         section[e.new_code("q")] = {"title": f"{columns[amount]['title']}合计", "sum": [f"{code}.{amount}"]}
@@ -195,4 +198,4 @@ def _add_group(e: Editing, name: str, _: str) -> str:
     return f"question-{code}"
 
 
-router = frame.router_of("questions", cards)
+router = router_factory.router_of("questions", cards)

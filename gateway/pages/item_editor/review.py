@@ -11,8 +11,8 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TextChanged
 from contracts.responses.item_review import MAX_REASON, Comparison, Names
-from gateway.pages.item_editor.difference import Change, list_changes, list_dropped_checks, list_new_data
-from gateway.pages.item_editor.frame import url_of_field
+from gateway.pages.item_editor.diff import Change, list_changes, list_dropped_checks, list_new_data
+from gateway.pages.item_editor.router_factory import url_of_field
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 

@@ -13,7 +13,7 @@ from contracts.errors import InvalidInput, TextChanged
 from contracts.responses.item_editing import MAX_BYTES
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
-from gateway.pages.item_editor import frame
+from gateway.pages.item_editor import router_factory
 from gateway.pages.item_editor.fields import chinese
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
@@ -92,6 +92,6 @@ async def _show_refusal(page: Page, code: str, error: InvalidInput | TextChanged
 
 
 async def _show(page: Page, code: str, status: int = 200, errors: Sequence[str] = ()) -> Response:
-    values = frame.context(page, await page.call(cases.get_item_draft, code), "file")
+    values = router_factory.context(page, await page.call(cases.get_item_draft, code), "file")
     is_uploaded = "uploaded" in page.request.query_params
     return page.render("item_editor/source_file.html", status, errors=errors, is_uploaded=is_uploaded, **values)

@@ -6,7 +6,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TextChanged
-from gateway.pages.item_editor.difference import list_changes
+from gateway.pages.item_editor.diff import list_changes
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation

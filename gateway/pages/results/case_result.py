@@ -11,7 +11,7 @@ from chassis.util import clock
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
-from gateway.certificates.texts import granted_in_words, stated_in_words
+from gateway.certificates.template_context import granted_in_words, stated_in_words
 from gateway.files.service import Files
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from contracts.errors import NotFound, TooManyAttempts
 from contracts.typed import LONGEST_COPY
-from gateway.certificates.texts import in_words
+from gateway.certificates.template_context import in_words
 from gateway.i18n import LANGUAGES
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in

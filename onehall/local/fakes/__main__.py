@@ -24,7 +24,7 @@ from onehall.local.fakes import (
 from onehall.local.fakes.sms_receipts import Receipts
 from onehall.local.fakes.wecom import Wecom
 from onehall.local.fakes.zheliban import Zheliban
-from services.identity.demo_logins import ZHELIBAN
+from services.identity.demo_external_logins import ZHELIBAN
 
 HOST = "127.0.0.1"
 

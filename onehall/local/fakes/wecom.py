@@ -14,7 +14,7 @@ from urllib.parse import urlencode
 
 from onehall.local.fakes.external_logins import Request, Response, page, redirect
 from services.identity.demo import ACCOUNTS
-from services.identity.demo_logins import AGENT_ID, CONTACTS_SECRET, CORP_ID, HALL, SECRET, department_numbers
+from services.identity.demo_external_logins import AGENT_ID, CONTACTS_SECRET, CORP_ID, HALL, SECRET, department_numbers
 
 _LOGIN, _IN_APP, _CONTACTS = "/wwlogin/sso/login", "/connect/oauth2/authorize", "/contacts"
 _TOKEN_SECONDS = 7200

@@ -16,7 +16,7 @@ from urllib.parse import urlencode
 from contracts.id_numbers import with_check_digit
 from onehall.local.fakes.external_logins import Request, Response, page, redirect
 from services.identity.demo import ACCOUNTS, PARTICULARS
-from services.identity.demo_logins import ACCESS_KEY, APP_ID, SECRET_KEY
+from services.identity.demo_external_logins import ACCESS_KEY, APP_ID, SECRET_KEY
 
 _LOGIN, _LOGOUT, _BRIDGE = "/uc/sso/login", "/uc/unifiedLogout", "/uc/bridge.js"
 _GATEWAY = "/restapi/prod"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from contracts.events import QuestionAnswered, QuestionAsked
 from contracts.files import ANSWER_PHOTO
@@ -41,7 +41,7 @@ def ask_applicant(tx: Transaction, number: str, text: object, idempotency_key: s
         return
     if sum(entry.event == QuestionAsked.type for entry in thread) >= MAX_QUESTIONS:
         raise _invalid("maxQuestions", MAX_QUESTIONS)
-    if not finished_releases.is_finished(tx.session, "0.5"):
+    if not feature_gates.is_finished(tx.session, "0.5"):
         raise _invalid("questionsAfterUpgrade", True)
     add_history_entry(tx, replace(case, question=states.ASKED), QuestionAsked, tx.actor.as_staff(role), question)
 

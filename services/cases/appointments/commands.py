@@ -12,7 +12,7 @@ from typing import Any, Final
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from contracts.events import CaseSuspended
 from services.cases import locking_and_history, store, validation
-from services.cases.appointments import warnings
+from services.cases.appointments import scheduling_warnings
 from services.cases.casework.staff_version_conflicts import reporting_changes, versions_read
 from services.cases.commands import act_on_case
 from services.cases.reminders import commands as reminders
@@ -63,7 +63,7 @@ def arrange(
     errors = workflow_validation.appointment_errors(details, tx.now)
     if errors:
         raise InvalidInput(errors)
-    if warns and (found := warnings.find(tx, case, details.appointment, last.get("appointment") or {})):
+    if warns and (found := scheduling_warnings.find(tx, case, details.appointment, last.get("appointment") or {})):
         return found
     if case.status == states.SUSPENDED:
         _add_history_entry(tx, case, str(details.reason), details.appointment, text)

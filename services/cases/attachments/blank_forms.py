@@ -16,7 +16,7 @@ from services.cases.attachments import blank_form_store as store
 from services.cases.attachments import domain
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.blank_forms import load_blank_forms, with_blank_forms
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.transaction import Transaction
 
 KINDS: Final = ("blank", "sample")

@@ -21,7 +21,7 @@ from contracts.errors import (
     UploadMoved,
 )
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import store as case_store
 from services.cases import validation
 from services.cases.attachments import blank_form_store, domain, joint_documents, result_file, step_files, store
@@ -169,7 +169,9 @@ def attach_to_case(
         documents = list(domain.documents_of(item))
         store.bind_joint(session, draft, filing.applicant, documents, number=number, joint=joint)
     elif draft is not None:
-        applicable = list(domain.documents_of(item)) if situations.has_conditions(filing.item.description) else None
+        applicable = (
+            list(domain.documents_of(item)) if conditional_documents.has_conditions(filing.item.description) else None
+        )
         store.bind(session, draft, filing.applicant, number, applicable)
     if filing.documents:
         _attach_named(session, filing, item, filing.documents, number=number, joint=joint)
@@ -211,7 +213,7 @@ def _require_named(
 def require_uploads(session: Session, filing: Filing) -> None:
     """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
     what `attach_to_case` and `require_documents` would raise."""
-    item, ids = situations.resolve(filing.item.description, json.loads(filing.form)), filing.documents
+    item, ids = conditional_documents.resolve(filing.item.description, json.loads(filing.form)), filing.documents
     named = _require_named(session, filing, item, ids, number="", joint=None) if ids else []
     missing = domain.missing(item, {each.document for each in named})
     _require_none_missing(missing.at_filing if ids is None else missing.now)
@@ -321,7 +323,7 @@ def require_document(tx: Transaction, upload_target: UploadTarget, code: object)
     if upload_target.number is not None and upload_target.answers is None and not item.is_joint:
         # no correction is awaited, so the case has all its rows
         resolved = case_store.load_resolved(tx.session, upload_target.number, description)
-        description = description | {"documents": situations.all_documents(resolved)}
+        description = description | {"documents": conditional_documents.all_documents(resolved)}
     documents = domain.uploadable(description, code)
     if upload_target.joint is not None:
         documents = _shared(tx, upload_target.joint, upload_target, documents, code)

@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from contracts.files import DEFAULT_TYPES, MAX_BYTES
-from contracts.questions import Document, situations
+from contracts.questions import Document, conditional_documents
 from services.cases.attachments import domain as attachments
 from services.cases.catalogue import joint_parts
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
-from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import Part
 from services.cases.transaction import Transaction
@@ -39,7 +39,9 @@ def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] |
         return item.description | rules
     resolved = for_filing(
         (
-            situations.resolve(each, part.form_of(form, each["form"])) if situations.has_conditions(each) else each,
+            conditional_documents.resolve(each, part.form_of(form, each["form"]))
+            if conditional_documents.has_conditions(each)
+            else each,
             part.documents,
         )
         for part, each in parts
@@ -48,13 +50,13 @@ def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] |
     return (
         item.description
         | resolved
-        | ({"document_rules": rules["documents"]} if situations.has_conditions(rules) else {})
+        | ({"document_rules": rules["documents"]} if conditional_documents.has_conditions(rules) else {})
     )
 
 
 def has_conditions(catalogue: Catalogue, joint: ServiceItem) -> bool:
     return any(
-        situations.has_conditions(catalogue.get(each.item).description)
+        conditional_documents.has_conditions(catalogue.get(each.item).description)
         for each in joint.parts
         if each.item in catalogue
     )
@@ -74,7 +76,9 @@ def _with_joint_conditions(part: joint_parts.Part, item: dict[str, Any]) -> dict
             document | rows | {key: {names[name]: test for name, test in each.items()} for key, each in tests.items()}
         )
 
-    return item | {"documents": [*map(renamed, item["documents"])]} if situations.has_conditions(item) else item
+    return (
+        item | {"documents": [*map(renamed, item["documents"])]} if conditional_documents.has_conditions(item) else item
+    )
 
 
 def _undecided(document: dict[str, Any], group: str | None) -> dict[str, Any]:
@@ -114,11 +118,13 @@ def resolved_items(
     """Return the item of each part in the version that it was filed with, with the documents that its answers ask for.
     Those with the joint codes in `also` follow as optional ones."""
     items = {part.item: tx.item(part.item, part.item_version).description for part in parts}
-    forms = store.load_forms(tx.session, joint) if any(map(situations.has_conditions, items.values())) else {}
+    forms = (
+        store.load_forms(tx.session, joint) if any(map(conditional_documents.has_conditions, items.values())) else {}
+    )
     for part in parts:
         to_own = {code: own for own, code in part.documents.items()}
         own = [each for code in also if joint_code(part.documents, each := joint_code(to_own, code)) == code]
-        items[part.item] = situations.resolve(items[part.item], forms.get(part.item, {}), own)
+        items[part.item] = conditional_documents.resolve(items[part.item], forms.get(part.item, {}), own)
     return items
 
 

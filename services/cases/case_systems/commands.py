@@ -21,7 +21,7 @@ from services.cases.case_systems.officer_scope import own_items, scope_of
 from services.cases.casework import assignable_officers
 from services.cases.catalogue import store as catalogue
 from services.cases.catalogue.cache import POLL_SECONDS
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.lists.bulk_assignment import change_by
 from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contracts.actors import Actor
 from contracts.regions import area_of, is_competent
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.transaction import Transaction
 
 

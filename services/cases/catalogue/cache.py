@@ -9,15 +9,15 @@ from typing import Any
 
 from chassis.config.demo_mode import is_demo
 from chassis.db.database import Database, Session
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from contracts.errors import NotFound
-from services.cases.catalogue import own_lists, publishing, store, yaml_loader
+from services.cases.catalogue import option_list_store, publishing, store, yaml_loader
 from services.cases.catalogue.blank_forms import load_blank_forms
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.interning import InternPool
-from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.catalogue.time_slices import sliced
 
 POLL_SECONDS = 15.0
 """Seconds between two checks for a newer catalogue.
@@ -106,8 +106,8 @@ def load(
     seniority = store.list_oldest_first(session, _rival_issuers(shown))
     catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)), seniority)
     catalogue.blank_forms = load_blank_forms(session)
-    catalogue.lists = own_lists.load(session)
-    shared_lists.use(catalogue.lists)
+    catalogue.lists = option_list_store.load(session)
+    shared_option_lists.use(catalogue.lists)
     return catalogue
 
 

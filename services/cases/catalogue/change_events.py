@@ -10,7 +10,7 @@ from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import ItemChanged
 from services.cases.catalogue import store
-from services.cases.catalogue.model import WITHDRAWN
+from services.cases.catalogue.in_memory import WITHDRAWN
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.store import PublishedVersion
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from chassis.domain.department_codes import department_of, name_of, without_regions
 from contracts.city import Department, Directory, Text
-from contracts.near_miss import Spellings, spellings_of
+from contracts.fuzzy_lookup import Spellings, spellings_of
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.validation import error_messages
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 
 
 def costs_of(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any]) -> list[dict[str, Any]]:

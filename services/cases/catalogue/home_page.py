@@ -15,8 +15,8 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from services.cases.catalogue.everyday_services import need_of
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.popularity_estimate import need_of
 from services.cases.catalogue.themes import LIFE_EVENTS, THEMES
 
 MAX_OF_A_THEME: Final = 5

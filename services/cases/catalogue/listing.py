@@ -13,9 +13,9 @@ from chassis.util.pagination import decode, invalid_cursor, page, require_limit
 from contracts.city import Directory, empty_directory
 from contracts.errors import InvalidInput
 from contracts.regions import nearest
-from services.cases.catalogue.cards import AUDIENCES, Folding, Selection
-from services.cases.catalogue.districts import RegionName, candidates, short_names
-from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
+from services.cases.catalogue.district_selection import RegionName, candidates, short_names
+from services.cases.catalogue.in_memory import Catalogue, Filter, Search, ServiceItem
+from services.cases.catalogue.item_grouping import AUDIENCES, Folding, Selection
 from services.cases.catalogue.search.hall_queries import halls_asked_for, names_a_hall
 from services.cases.validation import field_error
 

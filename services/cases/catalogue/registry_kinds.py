@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from services.cases.answer_rules import DOCUMENT, NOT_AFTER, standalone
+from services.cases.answer_validation import DOCUMENT, NOT_AFTER, standalone
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, Kind, all_kinds
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import stated_in
 
 _KEY: Final = {"type": "string", "maxLength": 500}

@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.cases.catalogue.model import WITHDRAWN
+from services.cases.catalogue.in_memory import WITHDRAWN
 from services.cases.catalogue.result_fields import granted_in
 
 _REVISION = text("SELECT revision FROM catalogue_revision")

@@ -17,9 +17,9 @@ from chassis.util import yaml_files
 from contracts.city import Text
 from services.cases.catalogue import document_kinds, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import level_of
-from services.cases.catalogue.source.patches import merge_patch
+from services.cases.catalogue.source.merge_patch import merge_patch
 
 Description = dict[str, Any]
 

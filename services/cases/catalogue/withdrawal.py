@@ -15,7 +15,7 @@ from typing import Any
 from chassis.db.database import Session
 from services.cases.catalogue import cache, publishing, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import WITHDRAWN, Catalogue, ServiceItem
 from services.cases.catalogue.validation.item_rules import as_if_open
 
 

@@ -11,7 +11,7 @@ import yaml
 
 from chassis.util import yaml_files
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 
 SHIPPED = Path(__file__).parent / "items"
 MAX_BYTES = 1_000_000

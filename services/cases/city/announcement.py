@@ -1,4 +1,4 @@
-"""Announces the city to `rating` and `notify`, which keep a copy (`chassis.domain.city_copy`).
+"""Announces the city to `rating` and `notify`, which keep a copy (`chassis.domain.city_replica`).
 
 It is announced when a process has loaded it, and not by the transaction that saves it: it also depends on the places
 file and on the catalogue. A change that was saved while `cases` was down is announced when it starts.
@@ -14,7 +14,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from chassis.domain import city_copy
+from chassis.domain import city_replica
 from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.city import City
@@ -43,10 +43,10 @@ _CLAIM: Final = text(
 def announce(session: Session, city: City, revision: int, repeat_after: timedelta = REPEAT_AFTER) -> None:
     """Announce the city as it is at this revision of the catalogue, unless the last announcement has the same content,
     or comes from a replica that knew a later revision."""
-    content = city_copy.content_of(city)
+    content = city_replica.content_of(city)
     values = {"revision": revision, "digest": hashlib.sha256(content.encode()).hexdigest()}
     edition = session.execute(_CLAIM, values | {"repeat_after": repeat_after}).scalar()
-    for event in city_copy.events_of(content, edition) if edition else ():
+    for event in city_replica.events_of(content, edition) if edition else ():
         outbox.add(session, event, sequence=event.part, actor=SYSTEM)
 
 

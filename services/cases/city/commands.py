@@ -8,12 +8,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db import change_log, finished_releases
+from chassis.db import change_log, feature_gates
 from contracts.city import KINDS, ChangeResult, Directory, DirectoryChange, EntryDifference, EntryError, InUse, Site
 from contracts.errors import Fault, InvalidInput, TextChanged
 from services.cases.catalogue import store as catalogue_store
-from services.cases.city import changes, directory_rules, site_rules, store, usage
-from services.cases.city.editing import Editing
+from services.cases.city import directory_diff, directory_validation, entry_usage, site_settings_validation, store
+from services.cases.city.edit_context import Editing
 
 MAX_PICTURE_MB: Final = 5
 _PICTURES: Final = ("logo", "picture")
@@ -32,24 +32,24 @@ def change_directory(
         catalogue_store.lock(session)
     version = store.load_newest(session)
     if editing.places_file is not None:
-        errors = [directory_rules.error("regions", "", "", "places-file")]
+        errors = [directory_validation.error("regions", "", "", "places-file")]
         return {"revision": version.revision, "differences": [], "errors": errors}
     # until the first save any department was accepted, so those of staff and clients get entries
     adopted = () if version.is_declared else in_use["departments"]
     before = editing.directory_of(version, adopted)
-    put, errors = directory_rules.cleaned(change["put"], before)
-    after = changes.applied(before, put, change.get("delete", {}))
-    differences = changes.differences(before, after)
+    put, errors = directory_validation.cleaned(change["put"], before)
+    after = directory_diff.applied(before, put, change.get("delete", {}))
+    differences = directory_diff.differences(before, after)
     if revision != version.revision:
         read = editing.directory_of(_read_before(editing, revision, version), adopted)
-        since = {(each["kind"], each["code"]) for each in changes.differences(read, before)}
+        since = {(each["kind"], each["code"]) for each in directory_diff.differences(read, before)}
         if conflict := next((each for each in differences if (each["kind"], each["code"]) in since), None):
             raise TextChanged("directory", f"{conflict['kind']}/{conflict['code']}", version.revision)
-    errors += directory_rules.errors_between(before, after, differences)
+    errors += directory_validation.errors_between(before, after, differences)
     errors += _errors_of_lines(editing, before, after)
     # lines that have errors are missing from `after`, but nobody wants to delete them
-    errors = errors or usage.errors_of_bookings(editing, before, after)
-    errors += usage.errors_of_deletions(editing, after, differences, in_use)
+    errors = errors or entry_usage.errors_of_bookings(editing, before, after)
+    errors += entry_usage.errors_of_deletions(editing, after, differences, in_use)
     errors = list({(each["kind"], each["code"], each["field"], str(each["values"])): each for each in errors}.values())
     if errors or dry_run or not differences:
         return {"revision": version.revision, "differences": differences, "errors": errors}
@@ -66,10 +66,10 @@ def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> l
         for line in hall.get("lines", ())
         if line not in had.get(hall["code"], ())
     ]
-    if new and not finished_releases.is_finished(editing.session, "0.5"):
-        return [directory_rules.error("halls", code, "lines", "line-upgrade") for code, _ in new]
+    if new and not feature_gates.is_finished(editing.session, "0.5"):
+        return [directory_validation.error("halls", code, "lines", "line-upgrade") for code, _ in new]
     return [
-        directory_rules.error("halls", code, "lines", "line-item", value=item)
+        directory_validation.error("halls", code, "lines", "line-item", value=item)
         for code, line in new
         for item in line.get("items", ())
         if item not in editing.catalogue
@@ -100,7 +100,7 @@ def save_site(editing: Editing, site: Site, revision: int, pictures: dict[str, s
     Raise `InvalidInput`, or `TextChanged` if somebody else has changed the settings since `revision`.
     """
     session = editing.session
-    new = site_rules.cleaned(site)
+    new = site_settings_validation.cleaned(site)
     contents = _pictures_of(editing, new, pictures or {})
     catalogue_store.lock(session)
     version = store.load_newest(session)
@@ -109,7 +109,7 @@ def save_site(editing: Editing, site: Site, revision: int, pictures: dict[str, s
     if revision != version.revision and _read_before(editing, revision, version).site != version.site:
         raise TextChanged("site", "site", version.revision)
     store.add_pictures(session, contents)
-    fields = ", ".join(changes.changed_fields(version.site, new))
+    fields = ", ".join(directory_diff.changed_fields(version.site, new))
     change_log.record(session, "site", "settings", f"changed ({fields})", editing.author)
     return _add(editing, replace(version, site=new))
 

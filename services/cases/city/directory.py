@@ -9,11 +9,11 @@ from typing import Any, Final
 
 from chassis.domain import department_codes, places_file
 from contracts.city import Department, Directory, OpeningHours, Region, Text
-from services.cases.catalogue.model import Catalogue
-from services.cases.catalogue.time_slices import sliced
-from services.cases.city import texts
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.city import translations
 from services.cases.city.store import Version
-from services.cases.cross_region.office_directory import listed_name
+from services.cases.cross_region.city_directory import listed_name
 
 _SHORT_NAMES: Final = {
     "civil-affairs": "Civil Affairs",
@@ -61,11 +61,11 @@ def of_demo() -> Directory:
         {"minutes": 15, "places": 5, "bookable": 3, **deepcopy(line)} for line in _DEMO_LINES
     ]
     departments = [{"code": code, "name": department_codes.name_of(code)} for code in _DEMO_DEPARTMENTS]
-    return with_implied(directory | {"departments": texts.without_derived(departments)}, {})
+    return with_implied(directory | {"departments": translations.without_derived(departments)}, {})
 
 
 def _shipped() -> Directory:
-    return texts.without_derived(places_file.read(places_file.SHIPPED_FILE))
+    return translations.without_derived(places_file.read(places_file.SHIPPED_FILE))
 
 
 def departments_of(catalogue: Catalogue, others: Iterable[str] = ()) -> dict[str, Text | None]:
@@ -90,8 +90,8 @@ def with_implied(directory: Directory, used: dict[str, Text | None]) -> Director
     more_regions = [Region(code=code, name=listed_name(code)) for code in regions if code not in known[1]]
     return {
         **directory,
-        "departments": [*directory["departments"], *texts.without_derived(more_departments)],
-        "regions": [*directory["regions"], *texts.without_derived(more_regions)],
+        "departments": [*directory["departments"], *translations.without_derived(more_departments)],
+        "regions": [*directory["regions"], *translations.without_derived(more_regions)],
     }
 
 
@@ -105,7 +105,7 @@ def _department(code: str, of_item: Text | None) -> Department:
 def for_readers(directory: Directory) -> Directory:
     """Return the directory with all languages. What lies in a closed region or belongs to a closed department is
     closed, too."""
-    shown = texts.completed(directory)
+    shown = translations.completed(directory)
     regions = {each["code"] for each in shown["regions"] if each.get("closed")}
     departments = {each["code"] for each in shown["departments"] if each.get("closed")}
     for office in shown["offices"]:

@@ -9,8 +9,16 @@ from typing import Any, cast
 from chassis.domain import places_file
 from contracts.city import KINDS, ChangeResult, Directory, InUse
 from services.cases.catalogue import store as catalogue_store
-from services.cases.city import changes, commands, directory, directory_rules, store, texts, usage
-from services.cases.city.editing import Editing
+from services.cases.city import (
+    commands,
+    directory,
+    directory_diff,
+    directory_validation,
+    entry_usage,
+    store,
+    translations,
+)
+from services.cases.city.edit_context import Editing
 
 
 def export(editing: Editing) -> dict[str, Any]:
@@ -34,25 +42,25 @@ def move_in(editing: Editing, file: Path, in_use: InUse, dry_run: bool = False) 
     exported = places_file.directory_in(_content_of(stored))
     after: Any = {"departments": stored["departments"]}
     for kind in (kind for kind in KINDS if kind != "departments"):
-        known, as_file = changes.by_code(stored, kind), changes.by_code(exported, kind)
+        known, as_file = directory_diff.by_code(stored, kind), directory_diff.by_code(exported, kind)
         # an entry that comes back unchanged after a rollback keeps what the file could not hold
         after[kind] = [
-            known[code] if as_file.get(code) == entry else texts.without_derived(entry)
-            for code, entry in changes.by_code(read, kind).items()
+            known[code] if as_file.get(code) == entry else translations.without_derived(entry)
+            for code, entry in directory_diff.by_code(read, kind).items()
         ]
     if version.is_declared:
         after["regions"] += [each for each in stored["regions"] if len(each["code"]) > 6]
-        missing = changes.differences(stored, after)
-        for used in usage.errors_of_deletions(editing, after, missing, in_use):
-            entry = changes.by_code(stored, used["kind"])[used["code"]]
+        missing = directory_diff.differences(stored, after)
+        for used in entry_usage.errors_of_deletions(editing, after, missing, in_use):
+            entry = directory_diff.by_code(stored, used["kind"])[used["code"]]
             after[used["kind"]].append(entry if used["kind"] == "regions" else entry | {"closed": True})
     used_departments = directory.departments_of(editing.catalogue, [editing.front_office, *in_use["departments"]])
     moved = directory.with_implied(cast("Directory", after), used_departments)
-    differences = changes.differences(before, moved)
+    differences = directory_diff.differences(before, moved)
     seen: set[str] = set()
     errors = []
     for code in (each["code"] for each in read["offices"]):
-        errors += [directory_rules.error("offices", code, "code", "repeated")] if code in seen else []
+        errors += [directory_validation.error("offices", code, "code", "repeated")] if code in seen else []
         seen.add(code)
     revision = version.revision
     if not (errors or dry_run) and (differences or not version.is_declared):

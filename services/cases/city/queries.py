@@ -9,7 +9,7 @@ from chassis.db.database import Session
 from contracts.city import CitySource
 from contracts.errors import NotFound
 from services.cases.city import store
-from services.cases.city.editing import Editing
+from services.cases.city.edit_context import Editing
 
 
 def get_source(editing: Editing) -> CitySource:

@@ -8,13 +8,13 @@ from typing import Any
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ItemIsJoint, ItemNotOnline, ItemVersionOutdated, NotFound
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import validation
 from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.cross_region import counter_filing_check as cross_region
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.declarations.domain import require_declarable
 from services.cases.evidence.fetchable_documents import require_consents
 from services.cases.idempotency import digest_of, require_key
@@ -68,7 +68,7 @@ def _prepared(
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
     form = validation.as_filed(application.form, offered.validator)
     canonical = validation.require_valid(form, offered.validator)
-    resolved = situations.resolve(offered.description, form)
+    resolved = conditional_documents.resolve(offered.description, form)
     named = attachment_rules.require_named(application.documents)
     declared = require_declarable(attachment_rules.declarable(resolved), application.declarations)
     return Filing(
@@ -118,7 +118,7 @@ def require_originals(applicant: Actor, item: Mapping[str, Any], seen: Sequence[
         return ()
     if applicant.channel != COUNTER:
         raise InvalidInput([validation.field_error("/seen", "atCounter", True)])
-    known = {each["code"] for each in situations.all_documents(item) if each["source"] == "applicant"}
+    known = {each["code"] for each in conditional_documents.all_documents(item) if each["source"] == "applicant"}
     errors = [
         validation.field_error(f"/seen/{n}", "enum", sorted(known)) for n, code in enumerate(seen) if code not in known
     ]

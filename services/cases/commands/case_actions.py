@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
-from services.cases import handler_id_number, store, validation
+from services.cases import handler_id_masking, store, validation
 from services.cases.casework import (
     applicant_step_reminders,
     applicant_version_conflicts,
@@ -17,13 +17,13 @@ from services.cases.casework import (
     staff_departure,
     staff_notifications,
 )
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.commands import dependent_parts
 from services.cases.consultations import commands as consultations
 from services.cases.cross_region import counter_filing_check as cross_region
 from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
-from services.cases.documents import corrected_answers, outstanding_requests
+from services.cases.documents import correction_effects, outstanding_requests
 from services.cases.duplicate_claims.commands import save_corrected
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import invalidation_on_form_change, joint_sharing
@@ -107,7 +107,7 @@ def act_on_case(
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
-        corrected_answers.discard_unwanted(tx, number, item.description)
+        correction_effects.discard_unwanted(tx, number, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
@@ -116,8 +116,8 @@ def act_on_case(
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
-    if isinstance(form, dict) and (masked := handler_id_number.masked_fields(tx, item)):
-        return handler_id_number.unmask(masked, form, store.load_form(tx.session, case.number))
+    if isinstance(form, dict) and (masked := handler_id_masking.masked_fields(tx, item)):
+        return handler_id_masking.unmask(masked, form, store.load_form(tx.session, case.number))
     return form
 
 

@@ -16,11 +16,11 @@ from services.cases.application_payload import Application
 from services.cases.attachments import store as attachments
 from services.cases.commands.submission import submit_case
 from services.cases.drafts import commands as drafts
+from services.cases.external_references import store as references
+from services.cases.external_references.store import Reference
 from services.cases.idempotency import is_repeat
 from services.cases.partners import store as partners
 from services.cases.partners.views import hide_ratings
-from services.cases.references import store as references
-from services.cases.references.store import Reference
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.views import case_view

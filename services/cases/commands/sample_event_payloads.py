@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from typing import Any, Final
 
 from contracts.events import Event, EvidenceEvent
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.views import time_view
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import ACTIONS, SYSTEM

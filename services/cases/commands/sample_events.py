@@ -24,7 +24,7 @@ from contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEv
 from contracts.filters import ANY, TYPES, matches
 from services.cases import store, validation
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.commands import sample_event_payloads
 from services.cases.evidence import consent
 from services.cases.evidence import store as evidence_store

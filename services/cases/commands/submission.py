@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from chassis.domain.case_responses import CaseView
 from contracts.errors import NotFound
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import draft_access, store
 from services.cases.application_payload import Application
 from services.cases.attachments import commands as attachments
@@ -24,7 +24,7 @@ from services.cases.filing import file_case
 from services.cases.idempotency import case_filed_with, is_repeat, require_key, require_repeat
 from services.cases.locking_and_history import require_case
 from services.cases.prefilling import commands as prefilling
-from services.cases.prefilling.own_id import is_identified
+from services.cases.prefilling.id_card_waiver import is_identified
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, unused_view
@@ -59,7 +59,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
         before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
         return _filed_before(tx, before)
     case, draft = filed
-    resolved = situations.resolve(item.description, form)
+    resolved = conditional_documents.resolve(item.description, form)
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing
     attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)
     if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):

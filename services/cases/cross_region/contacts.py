@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
-from services.cases.cross_region.office_directory import Places
+from services.cases.cross_region.city_directory import Places
 from services.cases.workflow.case import Case
 
 _MAX_HALLS: Final = 5

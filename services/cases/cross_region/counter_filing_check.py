@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from contracts.errors import Fault, InvalidInput, NotFiledHere
 from contracts.regions import is_within
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.cross_region import domain
-from services.cases.cross_region.office_directory import Places
+from services.cases.cross_region.city_directory import Places
 from services.cases.workflow.case import Case
 
 

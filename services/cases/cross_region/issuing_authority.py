@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from chassis.domain import department_codes
-from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.cross_region.office_directory import Places
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.cross_region.city_directory import Places
 
 _NAMES_ITS_PLACE: Final = re.compile("(?:[\u4e00-\u9fff]{2,5}?)?[省市区县州旗盟](?![场政容域])")
 """How a name such as 临江市公安局 or 市公安局 begins. In 市场, 市政, 市容 and 区域 the character is no place."""

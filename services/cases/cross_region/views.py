@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from chassis.domain.case_responses import HistoryEntry
-from services.cases.cross_region.office_directory import Places
+from services.cases.cross_region.city_directory import Places
 from services.cases.workflow.case import Case
 
 FILED: Final = "case.submitted"

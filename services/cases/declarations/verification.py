@@ -17,7 +17,7 @@ from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import store as attachments
 from services.cases.case_number import is_case_number
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.declarations import domain, store
 from services.cases.locking_and_history import add_history_entry, lock_or_reschedule
 from services.cases.results import commands as results

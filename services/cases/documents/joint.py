@@ -8,7 +8,7 @@ from typing import Any
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_visible
 from services.cases.attachments.joint_documents import described, merged_of, of_case
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import joint as joint_declarations
 from services.cases.documents import from_registries

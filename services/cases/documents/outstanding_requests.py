@@ -13,14 +13,14 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from contracts.errors import Fault, InvalidInput
 from contracts.events import CaseTakenOver
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import store, validation
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import store as attachments
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import store as declarations
-from services.cases.documents import corrected_answers, from_registries
+from services.cases.documents import correction_effects, from_registries
 from services.cases.evidence import store as evidence
 from services.cases.evidence.domain import FETCHED, USED
 from services.cases.transaction import Transaction
@@ -66,12 +66,12 @@ def answer_errors(session: Session, number: str, item: ServiceItem, form: object
     if not requests:
         return []
     outstanding = list_outstanding(session, number, requests, with_unsent=True)
-    if isinstance(form, dict) and situations.has_conditions(item.description) and _has_row_ids(item, form):
+    if isinstance(form, dict) and conditional_documents.has_conditions(item.description) and _has_row_ids(item, form):
         before = store.load_resolved(session, number, item.description)
-        after = situations.resolve(item.description, validation.as_filed(form, item.validator))
+        after = conditional_documents.resolve(item.description, validation.as_filed(form, item.validator))
         present = attachments.list_handed_in_since(session, number, requests[-1].at, with_unsent=True)
         present |= attachments.list_handed_in(session, number) | store.list_seen(session, number)
-        outstanding = corrected_answers.list_due(before, after, outstanding, present)
+        outstanding = correction_effects.list_due(before, after, outstanding, present)
     lacking = [code for code in outstanding if code not in seen]
     errors = _document_errors(session, number, lacking) if lacking else []
     named = requests[-1].named
@@ -142,8 +142,10 @@ def lacking(tx: Transaction, listed: Sequence[Case], rows: Iterable[Mapping[str,
     has to be a file.
     """
     items = {case.number: tx.item(case.item, case.item_version).description for case in listed}
-    forms = store.load_forms(tx.session, [number for number, item in items.items() if situations.has_conditions(item)])
-    items |= {number: situations.resolve(items[number], form) for number, form in forms.items()}
+    forms = store.load_forms(
+        tx.session, [number for number, item in items.items() if conditional_documents.has_conditions(item)]
+    )
+    items |= {number: conditional_documents.resolve(items[number], form) for number, form in forms.items()}
     provided = {case.number: waived_in(case, items[case.number]) for case in listed}
     for row in rows:
         number, document = row["number"], row["document"]

@@ -9,7 +9,7 @@ from chassis.domain.case_responses import DocumentsView
 from contracts import access as access_terms
 from contracts.errors import NotFound
 from contracts.files import ANSWER_PHOTO_RULES
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import access_log
 from services.cases import store as cases
 from services.cases.attachments import access, joint_documents
@@ -46,7 +46,7 @@ def list_documents(
         files = attachments.list_of_case(tx.session, tx.ciphers.files, case.number)
         files = [each for each in files if access.is_visible(tx, each)]
         fetched_codes = from_registries.of_case(tx.session, case.number, item["documents"])
-        if situations.has_conditions(item):
+        if conditional_documents.has_conditions(item):
             form, history = cases.load_form(tx.session, case.number), cases.load_history(tx.session, case.number)
             item = resolve_for_case(item, form, files, history, fetched_codes)
         return documents_view(
@@ -67,8 +67,8 @@ def list_documents(
     item = joint_documents.described(tx.catalogue, described)
     if described.is_joint and joint_documents.has_conditions(tx.catalogue, described):
         item = joint_documents.described(tx.catalogue, described, answers_of(upload_target.draft or ""))
-    elif situations.has_conditions(item):
-        item = situations.resolve(item, answers_of(upload_target.draft or ""))
+    elif conditional_documents.has_conditions(item):
+        item = conditional_documents.resolve(item, answers_of(upload_target.draft or ""))
     return documents_view(item, files)
 
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.case_responses import DocumentsView, DocumentView
-from contracts.questions import ApplicableDocument, Document, situations
+from contracts.questions import ApplicableDocument, Document, conditional_documents
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, declarable, printed_in
 from services.cases.attachments.views import attachment_view
@@ -74,11 +74,11 @@ def resolve_for_case(
     fetched: Collection[str],
 ) -> dict[str, Any]:
     """Return the item with the documents that a case needs, and any others that were requested or provided."""
-    if not situations.has_conditions(item):
+    if not conditional_documents.has_conditions(item):
         return item
     requested = (code for each in requests_in(history) for code in each.documents)
     also = {*(each.document for each in files), *requested, *documents_seen(history), *fetched}
-    resolved = situations.resolve(item, form, also)
+    resolved = conditional_documents.resolve(item, form, also)
     # a correction that is not sent yet may have files for rows that it will add
     unsent = {each.document for each in files if each.answers is not None} - domain.documents_of(resolved).keys()
     resolved["documents"] += [

@@ -10,7 +10,7 @@ from typing import Any, Final
 from contracts.errors import Fault, InvalidInput
 from contracts.questions import ROW_ID, Form, Question, cell_key
 from contracts.typed_forms import as_meant
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.drafts.domain import Draft, SaveId, order_key, row_of
 from services.cases.validation import FormValidator, escaped, field_error
 
@@ -86,7 +86,7 @@ def _errors_of_array(group: Question, rows: object, pointer: str) -> Iterator[Fa
                 continue
             for name in sorted(row.keys() - {"id", *group.columns}):
                 yield field_error(f"{pointer}/{index}/{escaped(name)}", "additionalProperties", False)
-        for index, rule, expected in answer_rules.wrong_row_ids(rows):
+        for index, rule, expected in answer_validation.wrong_row_ids(rows):
             yield field_error(f"{pointer}/{index}/id", rule, expected)
 
 

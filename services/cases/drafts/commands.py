@@ -17,7 +17,7 @@ from contracts import access
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
-from services.cases import access_log, draft_access, handler_id_number, validation
+from services.cases import access_log, draft_access, handler_id_masking, validation
 from services.cases.application_payload import Application
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.drafts import domain, store
@@ -64,10 +64,10 @@ def save_draft(
     _require_mine(tx.actor, draft)
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
-    if masked := handler_id_number.masked_fields(tx, offered):
+    if masked := handler_id_masking.masked_fields(tx, offered):
         # a page that is out of date sends the number that was there before
         for stored in (draft.answers, {name: entry.before for name, entry in draft.entries.items()}):
-            values = handler_id_number.unmask(masked, values, stored)
+            values = handler_id_masking.unmask(masked, values, stored)
     known = draft.revision if base is None else base
     values = split(values, validator, draft, known, save_id)
     if is_strict and domain.has_unseen_changes(draft, known, save_id):

@@ -15,11 +15,11 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from contracts.questions import situations
-from services.cases import access_log, answer_rules, validation
+from contracts.questions import conditional_documents
+from services.cases import access_log, answer_validation, validation
 from services.cases import store as cases
 from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.domain import Draft
 from services.cases.evidence import consent as evidence_consent
@@ -38,8 +38,8 @@ from services.cases.evidence.source_requests_and_history import (
     new_from,
     not_one_of,
 )
-from services.cases.sources import commands as source_commands
-from services.cases.sources import store as source_store
+from services.cases.evidence_sources import commands as source_commands
+from services.cases.evidence_sources import store as source_store
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
@@ -204,7 +204,7 @@ def move_to_cases(tx: Transaction, draft: str | None, applicant: str, item: str,
         if found is None:
             continue
         described = tx.item(found[0].item, found[0].item_version).description
-        source = sources_of(situations.resolve(described, found[1]), tx.catalogue).get(evidence.document)
+        source = sources_of(conditional_documents.resolve(described, found[1]), tx.catalogue).get(evidence.document)
         if source and fits(source, found[1], content):
             _move_to_case(tx, *found, described, source, evidence, content)
     return bool(existing)
@@ -285,7 +285,9 @@ def _fields_of_keys(lookup: RegistryLookup, item: ServiceItem) -> list[str]:
     """
     properties = item.description["form"]["properties"]
     kinds = [
-        properties[name][answer_rules.DOCUMENT] for name in lookup.keys if answer_rules.DOCUMENT in properties[name]
+        properties[name][answer_validation.DOCUMENT]
+        for name in lookup.keys
+        if answer_validation.DOCUMENT in properties[name]
     ]
     return [*lookup.keys, *kinds]
 

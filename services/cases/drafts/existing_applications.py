@@ -9,8 +9,8 @@ from typing import Any, Final
 from chassis.db.prepared_statements import Prepared
 from services.cases.beneficiary_name import named
 from services.cases.case_number import filing_day
-from services.cases.catalogue import districts
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow.renewal import is_renewable
@@ -54,7 +54,7 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
     `number` is None for a part of a joint case that has not begun. An agent learns only of what their mandate covers.
     """
     own = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
-    items = [sibling for code in own for sibling in districts.codes_of(tx.catalogue, code)]
+    items = [sibling for code in own for sibling in district_selection.codes_of(tx.catalogue, code)]
     lasting = [code for code in items if _is_lasting(tx, code)]
     mandate, today = tx.actor.mandate, filing_day(tx.now)
     params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}

@@ -5,16 +5,15 @@ from __future__ import annotations
 from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
 from contracts import access
 from contracts.errors import NotFound
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from contracts.regions import is_within
 from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
-from services.cases.catalogue import districts
+from services.cases.catalogue import district_selection
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.fees import costs_of
-from services.cases.catalogue.model import ServiceItem
-from services.cases.conditions.views import unmet_conditions_in
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.declarations.domain import described
 from services.cases.documents import queries as document_queries
 from services.cases.documents.views import documents_view
@@ -24,9 +23,10 @@ from services.cases.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.drafts.existing_applications import list_existing
 from services.cases.drafts.views import draft_view, listed_view, named_in
 from services.cases.duplicate_claims.queries import list_typed
+from services.cases.eligibility.views import unmet_conditions_in
 from services.cases.evidence import domain, fetchable_documents
 from services.cases.evidence.views import fetched_in
-from services.cases.prefilling.own_id import is_identified
+from services.cases.prefilling.id_card_waiver import is_identified
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 from services.cases.workflow.states import CLERK, COUNTER, SUBMITTED
@@ -62,7 +62,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
     description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
-    description = situations.resolve(description, answers)
+    description = conditional_documents.resolve(description, answers)
     offered = fetchable_documents.described(tx, description, answers)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
@@ -70,7 +70,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id)
     where = {
         "region_name": tx.places.name_of(item.region),
-        **districts.choice_view(tx.catalogue, item.code, tx.places.name_of),
+        **district_selection.choice_view(tx.catalogue, item.code, tx.places.name_of),
     }
     return {
         "draft": draft_view(draft, tx),

@@ -11,7 +11,7 @@ from typing import Any
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases.catalogue.evidence_kinds import holders_of
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence
 from services.cases.drafts.evidence import REGISTER, RegistryLookup

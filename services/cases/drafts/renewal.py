@@ -16,7 +16,7 @@ from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import CLEAN, documents_of
 from services.cases.attachments.views import to_check_view
 from services.cases.catalogue import applicant_facts
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.drafts import store as draft_store
 from services.cases.drafts.commands import save_draft
 from services.cases.drafts.domain import fits

@@ -23,7 +23,7 @@ class DraftEntrypoints(CasesBase):
 
     @rpc
     def list_draft_documents(self, draft: str, account: dict[str, Any] | None) -> DocumentsView:
-        """Return the documents as a filing with this `account` would ask for them (`prefilling.own_id`)."""
+        """Return the documents as a filing with this `account` would ask for them (`prefilling.id_card_waiver`)."""
         with self.transaction(account=account) as tx:
             return draft_queries.get_draft(tx, draft)["documents"]
 

@@ -8,14 +8,14 @@ from datetime import date
 from typing import Any
 
 from contracts.errors import InvalidInput
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue import applicant_facts
-from services.cases.catalogue.model import ServiceItem
-from services.cases.conditions import domain
-from services.cases.conditions.views import unmet_condition_view
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.drafts.existing_applications import list_existing
 from services.cases.drafts.queries import list_drafts
+from services.cases.eligibility import domain
+from services.cases.eligibility.views import unmet_condition_view
 from services.cases.prefilling.queries import known_answers
 from services.cases.results.domain import Result
 from services.cases.results.queries import certificates_of
@@ -79,7 +79,7 @@ def _require_days(item: ServiceItem, names: Sequence[str], answers: Mapping[str,
     may_be_future = {f"/form/{each['field']}" for each in item.description["conditions"] if "months_ago" in each}
     errors = validation.errors_in(days, alone)
     if remaining := [
-        each for each in errors if each["rule"] != answer_rules.NOT_AFTER or each["pointer"] not in may_be_future
+        each for each in errors if each["rule"] != answer_validation.NOT_AFTER or each["pointer"] not in may_be_future
     ]:
         raise InvalidInput(remaining)
     return days

@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.domain.case_responses import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
 from contracts.typed_forms import as_meant
-from services.cases import handler_id_number, validation
+from services.cases import handler_id_masking, validation
 from services.cases.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
@@ -53,10 +53,10 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     whose field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
     filled in automatically, and not changed since, to the source of their value.
     """
-    masked = handler_id_number.masked_fields(tx, tx.item(draft.item, draft.item_version))
+    masked = handler_id_masking.masked_fields(tx, tx.item(draft.item, draft.item_version))
     return {
         **listed_view(draft, tx),
-        "form": handler_id_number.mask(masked, _with_computed(draft, tx)),
+        "form": handler_id_masking.mask(masked, _with_computed(draft, tx)),
         "sources": draft.sources,
         "left_over": dict(draft.left_over),
         "is_lost": draft.is_lost,
@@ -69,12 +69,12 @@ def saved_view(merge: Merge, tx: Transaction, base: int, sent: dict[str, Any]) -
     `base`."""
     draft = merge.draft
     item = tx.item(draft.item, draft.item_version)
-    masked = handler_id_number.masked_fields(tx, item)
+    masked = handler_id_masking.masked_fields(tx, item)
     typed = {name: as_meant(item.form.questions[name].schema, sent.get(name)) for name in masked}
 
     def shown(answers: dict[str, Any]) -> dict[str, Any]:
         # a page would replace a number that is being typed by its mask
-        return handler_id_number.mask([name for name in masked if answers.get(name) != typed[name]], answers)
+        return handler_id_masking.mask([name for name in masked if answers.get(name) != typed[name]], answers)
 
     conflicts: list[DraftConflict] = [
         {

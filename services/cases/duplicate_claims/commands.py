@@ -13,7 +13,7 @@ from chassis.db.database import Database
 from chassis.util import clock
 from services.cases import store as cases
 from services.cases.case_number import filing_day
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.duplicate_claims import domain, store
 from services.cases.encryption import AnswerHashes
 from services.cases.transaction import Transaction

@@ -12,9 +12,9 @@ from typing import Any, Final
 from contracts.errors import InvalidInput
 from services.cases import validation
 from services.cases.case_number import filing_day
-from services.cases.catalogue import districts
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
-from services.cases.catalogue.model import ServiceItem
 from services.cases.duplicate_claims import domain, store
 from services.cases.duplicate_claims.domain import Counted
 from services.cases.duplicate_claims.store import Duplicate
@@ -43,7 +43,7 @@ def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[d
 def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers as each district's item would have saved them. So stored hashes stay valid when a service
     gains or loses a district."""
-    for item in districts.with_withdrawn(tx.catalogue, code):
+    for item in district_selection.with_withdrawn(tx.catalogue, code):
         yield from domain.counted_in(item.description, form)
 
 

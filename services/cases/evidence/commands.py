@@ -21,8 +21,8 @@ from services.cases.draft_access import parse_id
 from services.cases.evidence import domain, joint_sharing, source_answers, store
 from services.cases.evidence.domain import Answer, Content, Evidence
 from services.cases.evidence.source_requests_and_history import LIMIT, emit_to_source, give_time, lock_owner, take_back
+from services.cases.evidence_sources import commands as source_commands
 from services.cases.locking_and_history import add_history_entry, as_platform, lock_or_reschedule
-from services.cases.sources import commands as source_commands
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
 from services.cases.workflow.case import Case

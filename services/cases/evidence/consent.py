@@ -9,15 +9,15 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, names_holders
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.evidence import domain, invalidation_on_form_change, joint_sharing, source_answers, store
 from services.cases.evidence.domain import Content, Evidence, Source
 from services.cases.evidence.form_comparison import save_check
 from services.cases.evidence.source_lookup import form_of
 from services.cases.evidence.source_requests_and_history import ask_source, enter_fetched, new_of, require_source
+from services.cases.evidence_sources.agreements import Allowed
 from services.cases.locking_and_history import require_own
 from services.cases.results import queries as results
-from services.cases.sources.agreements import Allowed
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from chassis.db.database import Session
 from chassis.util import clock
 from services.cases.evidence import store
-from services.cases.sources import commands as source_commands
+from services.cases.evidence_sources import commands as source_commands
 
 
 def end_of_drafts(session: Session, applicant: str, draft: str | None = None, item: str | None = None) -> None:

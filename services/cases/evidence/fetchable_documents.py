@@ -6,15 +6,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import validation
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.joint_parts import parts_of
-from services.cases.catalogue.model import Catalogue
 from services.cases.evidence import domain, views
 from services.cases.evidence.domain import Source
 from services.cases.evidence.source_lookup import sources_of
-from services.cases.sources import store as source_store
-from services.cases.sources.agreements import allowing
+from services.cases.evidence_sources import store as source_store
+from services.cases.evidence_sources.agreements import allowing
 from services.cases.transaction import Transaction, TransactionFactory
 
 
@@ -114,6 +114,6 @@ def items_of_form(
     for part in sorted(parts_of(description), key=lambda part: bool(part.needs)):
         if part.item in catalogue:
             item = catalogue.get(part.item).description
-            if answers is not None and situations.has_conditions(item):
-                item = situations.resolve(item, part.form_of(answers, item["form"]))
+            if answers is not None and conditional_documents.has_conditions(item):
+                item = conditional_documents.resolve(item, part.form_of(answers, item["form"]))
             yield item, part.fields, bool(part.needs)

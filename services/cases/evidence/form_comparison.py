@@ -18,7 +18,7 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.util.chinese_scripts import to_simplified
 from services.cases.catalogue.evidence_kinds import all_kinds
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import known_in
 from services.cases.evidence.domain import Content, Evidence
 from services.cases.evidence_comparison import FieldComparison, Method, compare, differences

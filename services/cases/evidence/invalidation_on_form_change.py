@@ -9,7 +9,7 @@ from typing import Any, Final
 from chassis.util.chinese_scripts import to_simplified
 from contracts.errors import ActionNotAllowed
 from services.cases import store as cases
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.evidence import domain, store
 from services.cases.evidence.domain import Content, Evidence, Source
 from services.cases.evidence.form_comparison import save_check

@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
 from contracts.actors import SYSTEM, Actor
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import store as cases
 from services.cases.attachments.access import acts_for_whole
 from services.cases.attachments.joint_documents import resolved_items
@@ -34,12 +34,12 @@ from services.cases.evidence.source_requests_and_history import (
     new_of,
     require_source,
 )
+from services.cases.evidence_sources.agreements import Allowed
 from services.cases.joint_parts import domain as joint_rules
 from services.cases.joint_parts import store as joint_cases
 from services.cases.joint_parts.domain import Part
 from services.cases.locking_and_history import lock_or_reschedule
 from services.cases.results import queries as results
-from services.cases.sources.agreements import Allowed
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
@@ -69,7 +69,9 @@ def needs_of(tx: Transaction, joint: str) -> list[Need]:
     return [
         Need(part, source, forms[part.item])
         for part in parts
-        for source in sources_of(situations.resolve(items[part.item], forms[part.item]), tx.catalogue).values()
+        for source in sources_of(
+            conditional_documents.resolve(items[part.item], forms[part.item]), tx.catalogue
+        ).values()
     ]
 
 

@@ -11,7 +11,7 @@ from chassis.util import clock, pagination
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from contracts.regions import area_of
 from services.cases import access_log
 from services.cases import store as cases
@@ -31,9 +31,9 @@ from services.cases.evidence import (
 from services.cases.evidence.domain import EXPIRED, Content, Evidence
 from services.cases.evidence.source_lookup import sources_of
 from services.cases.evidence_comparison import FieldComparison, differences
+from services.cases.evidence_sources import store as source_store
+from services.cases.evidence_sources.agreements import allowing
 from services.cases.results import queries as results
-from services.cases.sources import store as source_store
-from services.cases.sources.agreements import allowing
 from services.cases.store import load_history
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
@@ -92,7 +92,7 @@ def evidence_of(
         if there
         else {}
     )
-    sources = sources_of(situations.resolve(item.description, form, there), tx.catalogue)
+    sources = sources_of(conditional_documents.resolve(item.description, form, there), tx.catalogue)
     left = [source for document, source in sources.items() if document not in there]
     askable = {each.document for each in fetchable_documents.askable(tx, left, case.item)}
     certificates = [

@@ -9,7 +9,7 @@ from sqlalchemy import DateTime, bindparam, text
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.evidence import commands, domain
-from services.cases.sources import commands as source_commands
+from services.cases.evidence_sources import commands as source_commands
 from services.cases.transaction import TransactionFactory
 
 BATCH: Final = 50

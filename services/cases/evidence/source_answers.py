@@ -14,13 +14,13 @@ from contracts.regions import is_competent
 from services.cases import store as cases
 from services.cases import validation
 from services.cases.catalogue.evidence_kinds import holders_in
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.evidence import domain
 from services.cases.evidence.domain import Answer, Content, Evidence
 from services.cases.evidence.invalidation_on_form_change import is_one
 from services.cases.evidence.source_lookup import schema_of
-from services.cases.sources import agreement_commands
-from services.cases.sources.agreements import Allowed
+from services.cases.evidence_sources import agreement_commands
+from services.cases.evidence_sources.agreements import Allowed
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 

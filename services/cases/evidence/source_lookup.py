@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from services.cases import answer_rules
+from services.cases import answer_validation
 from services.cases.catalogue import document_kinds
 from services.cases.catalogue.evidence_kinds import all_kinds
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.evidence.domain import DEFAULT_ANSWER_DAYS, DEPARTMENT, ORGANISATION, Source
 
@@ -84,7 +84,7 @@ def form_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] |
     else:
         return None
     names = [name for name in fields if allowed is None or name in allowed]
-    properties = {name: answer_rules.standalone(fields[name], answer_rules.DOCUMENT) for name in names}
+    properties = {name: answer_validation.standalone(fields[name], answer_validation.DOCUMENT) for name in names}
     return {"properties": properties, "required": [name for name in required if name in names]}
 
 

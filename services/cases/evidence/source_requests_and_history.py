@@ -30,9 +30,9 @@ from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.evidence import domain, store
 from services.cases.evidence.domain import Evidence, Source
 from services.cases.evidence.source_lookup import sources_of
+from services.cases.evidence_sources import commands as source_commands
+from services.cases.evidence_sources.commands import EvidenceQuery
 from services.cases.locking_and_history import add_history_entry, lock
-from services.cases.sources import commands as source_commands
-from services.cases.sources.commands import EvidenceQuery
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow.case import Case, Change

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
-from contracts.questions import situations
-from services.cases.catalogue.model import ServiceItem
+from contracts.questions import conditional_documents
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.evidence import domain, fetchable_documents
 from services.cases.evidence.consent import NO_AGREEMENT, is_own
 from services.cases.evidence.domain import Content, Evidence, Source
@@ -35,7 +35,7 @@ def find_unused(
     tx: Transaction, applicant: str, item: ServiceItem, form: Mapping[str, Any], documents: Sequence[str], asked: Asked
 ) -> dict[str, str]:
     """Map the documents whose consents cannot be used for this item to the reasons."""
-    sources = sources_of(situations.resolve(item.description, form), tx.catalogue)
+    sources = sources_of(conditional_documents.resolve(item.description, form), tx.catalogue)
     kept = _kept(asked, sources, form)
     lost = [each.document for each, _ in asked if each.status in domain.FETCHED and each.document not in kept]
     reasons = {document: ANSWERS_CHANGED for document in lost if document not in documents}

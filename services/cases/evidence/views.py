@@ -6,12 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from services.cases.catalogue.evidence_kinds import all_kinds
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.evidence import domain
 from services.cases.evidence.domain import Content, Evidence, Source
 from services.cases.evidence.source_lookup import form_of
-from services.cases.sources.agreements import Allowed
+from services.cases.evidence_sources.agreements import Allowed
 from services.cases.views import time_view
 
 

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from chassis.util.pagination import require_limit
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.failed_searches import store
 from services.cases.transaction import Transaction
 

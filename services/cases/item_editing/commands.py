@@ -9,7 +9,7 @@ from contracts.errors import TextChanged
 from contracts.regions import is_competent
 from contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
-from services.cases.item_editing import access, limits, queries, store
+from services.cases.item_editing import access, draft_validation, queries, store
 from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal
 from services.cases.item_editing.store import Draft, as_json
 from services.cases.transaction import Transaction
@@ -34,7 +34,7 @@ def save_draft(tx: Transaction, code: str, source: Source, revision: int, field:
 def write(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Draft:
     """Replace the source of a locked draft. The caller checks access."""
     _require_not_submitted(draft)
-    limits.require_savable(source, draft.source)
+    draft_validation.require_savable(source, draft.source)
     _require_free_codes(tx, draft, source)
     saved = store_revision(tx, draft, with_proposal(tx, source), field)
     if not field or (draft.field, draft.saved_by) != (field, tx.actor.subject):
@@ -79,13 +79,13 @@ def store_revision(tx: Transaction, draft: Draft, source: Source, field: str = "
 
 def _close(tx: Transaction, draft: Draft) -> None:
     if list_waiting(tx, draft.source):
-        raise limits.refusal("awaited", draft.code)
+        raise draft_validation.refusal("awaited", draft.code)
     store.close(tx.session, draft.code)
 
 
 def _require_not_submitted(draft: Draft) -> None:
     if draft.status in store.IN_REVIEW:
-        raise limits.refusal("submitted", draft.code)
+        raise draft_validation.refusal("submitted", draft.code)
 
 
 def _require_revision(draft: Draft, revision: int) -> None:
@@ -102,9 +102,9 @@ def _require_free_codes(tx: Transaction, draft: Draft, source: Source) -> None:
         if official in tx.catalogue and official != before.get(code, {}).get("official_code"):
             holder = tx.catalogue.get(official)
             if not is_competent(tx.actor, holder.department, holder.region):
-                raise limits.refusal("taken", official)
+                raise draft_validation.refusal("taken", official)
         if code in tx.catalogue:
             item = tx.catalogue.get(code)
             is_ours = code in draft.base_versions or item.description.get("service") == draft.code
             if not is_ours or (item.department, item.region) != (own["department"], str(own["region"])):
-                raise limits.refusal("taken", code)
+                raise draft_validation.refusal("taken", code)

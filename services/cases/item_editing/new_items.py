@@ -11,7 +11,7 @@ from contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region
-from services.cases.catalogue.source.lifting import lift
+from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.item_editing import access, commands, queries, store
 from services.cases.item_editing.bundles.proposals import with_proposal

@@ -11,13 +11,13 @@ from contracts.responses.item_editing import Problem, Source
 from services.cases import filing, validation
 from services.cases import queries as case_queries
 from services.cases.case_number import filing_day
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, granted_in
 from services.cases.catalogue.source.compiler import missing_to_open
-from services.cases.catalogue.source.questions import compile_questions
+from services.cases.catalogue.source.question_compiler import compile_questions
 from services.cases.catalogue.validation import item_rules
 from services.cases.cross_region.issuing_authority import Issuer, name_on_results
-from services.cases.item_editing import access, problems, queries
+from services.cases.item_editing import access, queries, validation_errors
 from services.cases.results import domain, numbering, views
 from services.cases.store import LoadedCase
 from services.cases.transaction import Transaction
@@ -45,12 +45,12 @@ def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dic
     source = queries.require_readable(tx, code).source
     regions = access.own_regions(tx.actor, source)
     region = region if region in regions else regions[0]
-    report = problems.check(source)
+    report = validation_errors.check(source)
     preview: ItemPreview = {"problems": [], "regions": {each: tx.places.name_of(each) for each in regions}}
     description = next((each for each in report.descriptions if each["region"] == region), None)
     errors = item_rules.errors_of(description) if report.errors else []
     if description is None or any(getattr(each.translations, "key", "") not in _HARMLESS for each in errors):
-        return preview | {"problems": problems.problems_of(source)}
+        return preview | {"problems": validation_errors.problems_of(source)}
     # otherwise the made-up answers would find real cases that have the same
     item = ServiceItem({key: value for key, value in description.items() if key != "counts_once"})
     own = report.files[0].items[item.code]

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from contracts.errors import NotFound
 from contracts.responses.item_editing import ItemDraft
-from services.cases.catalogue import document_kinds, imported_guides
+from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import split_by_region
-from services.cases.catalogue.source.lifting import lift
-from services.cases.catalogue.source.texts import in_all_languages
+from services.cases.catalogue.source.decompiler import lift
+from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.item_editing import access, store
 from services.cases.item_editing.bundles.views import bundle_view
-from services.cases.item_editing.problems import problems_of
 from services.cases.item_editing.store import Draft
+from services.cases.item_editing.validation_errors import problems_of
 from services.cases.transaction import Transaction
 
 
@@ -80,7 +80,7 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "is_new": draft.base is None,
         "online": any(tx.catalogue.get(code).is_online for code in draft.base_versions if code in tx.catalogue),
         "can_undo": store.has_history(tx.session, draft.code),
-        "has_changed_guide": check and imported_guides.load_changed(tx.session, draft.code) is not None,
+        "has_changed_guide": check and imported_guide_store.load_changed(tx.session, draft.code) is not None,
         "saved_at": draft.saved_at.isoformat() if draft.saved_at else None,
         "saved_by_me": draft.saved_by == tx.actor.subject,
         "own_regions": None if own == draft.regions else own,

@@ -9,10 +9,10 @@ from typing import Final
 from contracts.errors import InvalidInput
 from contracts.responses.item_editing import Source
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import LANGUAGES
-from services.cases.catalogue.source import checks, files
-from services.cases.catalogue.source.lifting import lift
-from services.cases.item_editing import commands, limits, queries
+from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.source import file_reader, file_validation
+from services.cases.catalogue.source.decompiler import lift
+from services.cases.item_editing import commands, draft_validation, queries
 from services.cases.item_editing.bundles.proposals import load_parts
 from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
@@ -28,18 +28,18 @@ def upload_source(tx: Transaction, code: str, base64: str, revision: int) -> Non
 
 
 def _checked(tx: Transaction, draft: Draft, content: bytes) -> Source:
-    report = checks.Report()
+    report = file_validation.Report()
     try:
-        file = files.read(Path(f"{draft.code}.yaml"), content)
+        file = file_reader.read(Path(f"{draft.code}.yaml"), content)
     except BrokenCatalogue as broken:
         report.errors = broken.errors
     else:
         # the limits come first, because they bound how long the check takes
-        limits.require_savable(file.content, draft.source)
+        draft_validation.require_savable(file.content, draft.source)
         report.files.append(file)
         parts = list(load_parts(tx, file.content).values())
-        report.errors += checks.complete_joint_items([file], parts)
-        checks.check_each(report)
+        report.errors += file_validation.complete_joint_items([file], parts)
+        file_validation.check_each(report)
     if report.errors:
         lines = {tag: report.describe(report.errors, tag)[:_MAX_ERRORS] for tag in LANGUAGES}
         raise InvalidInput([field_error("/source", "lines", lines)])

@@ -9,18 +9,18 @@ from typing import Any
 
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases import validation
 from services.cases.application_payload import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import joint_documents
 from services.cases.attachments.domain import declarable
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import Part as Described
 from services.cases.catalogue.joint_parts import asked_of, joint_code
-from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.commands.application_checks import require_offered, require_originals
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.cross_region.counter_filing_check import is_foreign
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.declarations.domain import require_codes, require_declarable
 from services.cases.evidence.fetchable_documents import require_consents
 from services.cases.idempotency import digest_of, require_key
@@ -91,7 +91,7 @@ def prepare(
 
 def _with_originals(part: PendingPart, item: ServiceItem, seen: Sequence[str]) -> PendingPart:
     """Add to a part the documents that it asks for and whose originals the clerk has at the counter."""
-    documents = situations.resolve(item.description, json.loads(part.form))["documents"] if seen else ()
+    documents = conditional_documents.resolve(item.description, json.loads(part.form))["documents"] if seen else ()
     return part._replace(seen=[each["code"] for each in documents if joint_code(part.documents, each["code"]) in seen])
 
 

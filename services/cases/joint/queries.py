@@ -11,7 +11,7 @@ from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted
 from services.cases import access_log
 from services.cases.case_number import is_case_number
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents import joint as joint_documents
 from services.cases.evidence import joint_sharing
 from services.cases.joint_parts import domain, store

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases.attachments import commands as attachments
 from services.cases.case_number import filing_day
 from services.cases.commands import dependent_parts
@@ -83,7 +83,9 @@ def _unusable_consents(
     requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, filing.item)
     items = [tx.item(part.item, part.item_version) for part in ready]
     forms = {held.item: json.loads(held.form) for held in filing.parts}
-    needed = [sources_of(situations.resolve(item.description, forms[item.code]), tx.catalogue) for item in items]
+    needed = [
+        sources_of(conditional_documents.resolve(item.description, forms[item.code]), tx.catalogue) for item in items
+    ]
     unneeded = [document for document in filing.consents if not any(document in sources for sources in needed)]
     found: dict[str, dict[str, str]] = {}
     for item, sources in zip(items, needed, strict=True):

@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 
 from chassis.util.spreadsheets.cells import word
 from services.cases.attachments.domain import Document, documents_of, printed_in
-from services.cases.catalogue.model import ServiceItem
-from services.cases.references.domain import search_key
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.external_references.domain import search_key
 
 MAX_FILES: Final = 200_000
 

@@ -8,8 +8,8 @@ from typing import Final
 from chassis.util.spreadsheets.cells import word
 from services.cases.legacy_import import status_mapping, value_parsers
 from services.cases.legacy_import.empty_value_markers import is_no_date
+from services.cases.legacy_import.export_layouts import END, OUTCOMES, STATE
 from services.cases.legacy_import.export_reader import FileIssue, Row
-from services.cases.legacy_import.tables import END, OUTCOMES, STATE
 
 _ONLY_ACCEPTANCE: Final = ("受理", "已受理", "予以受理", "受理通过")
 """A table of acceptances keeps these words for ever, so they do not contradict a result in another table."""

@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from chassis.util import yaml_files
 from chassis.util.spreadsheets.cells import word
+from services.cases.legacy_import.export_layouts import ANSWER, KNOWN, STATE
 from services.cases.legacy_import.status_mapping import STATES, state
-from services.cases.legacy_import.tables import ANSWER, KNOWN, STATE
 
 _PARTS: Final = ("columns", "items", "values", "always", "documents")
 

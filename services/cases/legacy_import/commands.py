@@ -15,14 +15,14 @@ from contracts.events import CaseTakenOver
 from services.cases.case_number import filing_day
 from services.cases.casework import deadline_timers
 from services.cases.duplicate_claims.commands import index_filed
+from services.cases.external_references import store as references
+from services.cases.external_references.domain import MAX_LENGTH, require_reference
+from services.cases.external_references.store import Reference
 from services.cases.legacy_import import contacts, store
 from services.cases.legacy_import.assignees import Assignees
 from services.cases.legacy_import.conversion import ImportedCase, convert
 from services.cases.legacy_import.form_answers import answers_of
 from services.cases.legacy_import.legacy_case import LegacyCase
-from services.cases.references import store as references
-from services.cases.references.domain import MAX_LENGTH, require_reference
-from services.cases.references.store import Reference
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case

@@ -7,7 +7,7 @@ from typing import Any
 
 from chassis.util.spreadsheets.cells import word
 from services.cases.attachments.domain import printed_in
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 
 
 def received(item: ServiceItem, documents: Mapping[str, str], *, is_accepted: bool) -> list[str]:

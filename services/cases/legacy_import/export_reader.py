@@ -19,8 +19,8 @@ from contracts import typed
 from contracts.encodings import decode
 from services.cases.legacy_import import status_mapping
 from services.cases.legacy_import.column_mapping import Columns
-from services.cases.legacy_import.headers import ROWS, Header, find_header
-from services.cases.legacy_import.tables import ANSWER, CASES, STATE
+from services.cases.legacy_import.export_layouts import ANSWER, CASES, STATE
+from services.cases.legacy_import.header_detection import ROWS, Header, find_header
 
 MAX_ROWS: Final = 200_000
 """The maximum number of rows in all files of a run. They are in memory together."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.util.spreadsheets.cells import plain_code, word
-from services.cases.catalogue.model import LANGUAGES, Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import LANGUAGES, Catalogue, ServiceItem
 from services.cases.legacy_import.column_mapping import Columns
 
 _CODES: Final = ("task_code", "local_task_code")

@@ -10,12 +10,10 @@ from typing import Any, Final, NamedTuple
 
 from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
 from contracts import typed
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.legacy_import import status_mapping, value_parsers
 from services.cases.legacy_import.empty_value_markers import is_no_date
-from services.cases.legacy_import.export_reader import FileIssue, Row
-from services.cases.legacy_import.item_matching import ItemMatcher
-from services.cases.legacy_import.tables import (
+from services.cases.legacy_import.export_layouts import (
     ANSWER,
     ASSIGNEE,
     CASES,
@@ -26,6 +24,8 @@ from services.cases.legacy_import.tables import (
     STEPS,
     names_of,
 )
+from services.cases.legacy_import.export_reader import FileIssue, Row
+from services.cases.legacy_import.item_matching import ItemMatcher
 
 _CORRECTION: Final = ("补正", "补齐", "补件", "补交", "补充材料")
 _EXTENSION: Final = ("延长", "延期")

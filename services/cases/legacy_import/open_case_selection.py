@@ -16,10 +16,10 @@ from chassis.util.spreadsheets.cells import ROUNDED, bare_number, plain_code
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.closed_case_detection import find_end
 from services.cases.legacy_import.empty_value_markers import is_no_date
+from services.cases.legacy_import.export_layouts import CASES, DOCUMENTS, END, NUMBER, PAUSES, RESULTS, STATE, STEPS
 from services.cases.legacy_import.export_reader import Export, FileIssue, Row
 from services.cases.legacy_import.item_matching import ItemMatcher
 from services.cases.legacy_import.legacy_case import LegacyCase, read_case
-from services.cases.legacy_import.tables import CASES, DOCUMENTS, END, NUMBER, PAUSES, RESULTS, STATE, STEPS
 
 _OTHERS: Final = (STEPS, PAUSES, DOCUMENTS, RESULTS)
 _OF_ONE_CASE: Final = ("task_code", "task_name")

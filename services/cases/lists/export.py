@@ -13,7 +13,7 @@ from chassis.util.pagination import decode, encode, page
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.lists import filters, queries, store
 from services.cases.lists.decision_times import times_of_decisions
 from services.cases.lists.filters import LIMIT, Filters

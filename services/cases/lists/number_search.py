@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts import typed
+from services.cases.external_references import store as references
 from services.cases.progress.codes import ProgressKeys
-from services.cases.references import store as references
 from services.cases.results import number_blind_index
 from services.cases.transaction import Transaction
 

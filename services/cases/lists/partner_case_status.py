@@ -9,10 +9,10 @@ from chassis.domain.case_responses import CaseList
 from contracts import access
 from contracts.errors import InvalidInput
 from services.cases import access_log, store
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.documents import outstanding_requests
+from services.cases.external_references import store as references
 from services.cases.partners.views import hide_ratings
-from services.cases.references import store as references
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
 from services.cases.views import case_view

@@ -20,11 +20,11 @@ from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
 from services.cases.casework import assignable_officers
 from services.cases.casework.tokenizer import tokenize
+from services.cases.external_references import store as references
 from services.cases.joint import queries as joint
 from services.cases.lists import filters, number_search, partner_case_status, store
 from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope, SearchMatches
-from services.cases.references import store as references
 from services.cases.reports.findings import case_details
 from services.cases.results import number_blind_index, photos
 from services.cases.transaction import Transaction

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from chassis.db.database import Session
 from contracts.errors import Fault, InvalidInput, NotFound
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.partners import domain, store
 from services.cases.partners.domain import FilingAgreement
 

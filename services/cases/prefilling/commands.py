@@ -9,12 +9,12 @@ from typing import Any
 from chassis.util.chinese_scripts import to_simplified
 from contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, MARK
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
-from services.cases.catalogue.model import ServiceItem
 from services.cases.joint_parts import store as joint_store
 from services.cases.prefilling import store
 from services.cases.prefilling.account_mismatches import find_differing
-from services.cases.prefilling.own_id import is_about_account
+from services.cases.prefilling.id_card_waiver import is_about_account
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 

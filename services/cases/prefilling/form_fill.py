@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from contracts.identity_documents import recognized
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.catalogue.applicant_facts import DOCUMENT, ID_NUMBER, MARK, SOMEBODY_ELSE, Known
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 
 Answers = dict[str, tuple[Any, str]]
 """Map each field to its value and the source of the value."""
@@ -35,7 +35,7 @@ def fill(
         fact = field.get(MARK)
         if fact in (None, DOCUMENT, SOMEBODY_ELSE) or name in given or (allowed is not None and fact not in allowed):
             continue
-        if fact == ID_NUMBER and field.get(answer_rules.DOCUMENT) in given:
+        if fact == ID_NUMBER and field.get(answer_validation.DOCUMENT) in given:
             # the kind of document was chosen already, and the known number may belong to another kind
             continue
         for each in known:
@@ -55,11 +55,11 @@ def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:
     schema: dict[str, Any] = item.description["form"]
     field = schema["properties"][name]
     answers = {name: value}
-    kind_field = field.get(answer_rules.DOCUMENT)
+    kind_field = field.get(answer_validation.DOCUMENT)
     if kind_field is not None:
         found = recognized(value) if isinstance(value, str) else None
         answers[kind_field] = found[0] if found else None
     answers = validation.normalize(answers, item.validator)
     # check these fields alone, because other required fields have no answer yet
-    alone = {each: answer_rules.standalone(schema["properties"][each]) for each in answers}
+    alone = {each: answer_validation.standalone(schema["properties"][each]) for each in answers}
     return answers if validation.validator({"type": "object", "properties": alone}).is_valid(answers) else None

@@ -11,7 +11,7 @@ from services.cases import access_log
 from services.cases.case_number import filing_day
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import Known
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.prefilling import store
 from services.cases.prefilling.form_fill import Answers, fill
 from services.cases.results import store as results

@@ -12,7 +12,7 @@ from typing import Any, Final
 from chassis.domain.working_days import Calendar, count_days, day_of
 from contracts.correction_reasons import with_reason
 from contracts.encounters import tells_opinion
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.views import time_view
 from services.cases.workflow.case import Case
 from services.cases.workflow.correction_history import REQUESTS

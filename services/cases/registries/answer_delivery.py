@@ -10,8 +10,8 @@ from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import domain
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.source_requests_and_history import lock_owner
+from services.cases.evidence_sources.domain import ClaimedQuestion
 from services.cases.registries.adapter import Answer
-from services.cases.sources.domain import ClaimedQuestion
 from services.cases.transaction import Transaction
 
 

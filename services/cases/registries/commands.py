@@ -14,12 +14,12 @@ from chassis.db.database import Session
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import Result as Attempted
 from services.cases.catalogue.evidence_kinds import Kind, holders_in
+from services.cases.evidence_sources import agreement_commands, store
+from services.cases.evidence_sources.agreements import Allowed
+from services.cases.evidence_sources.commands import WITHDRAWN
+from services.cases.evidence_sources.domain import ClaimedQuestion
 from services.cases.registries import metrics
 from services.cases.registries.adapter import Answer, NoAnswer, Question, Result
-from services.cases.sources import agreement_commands, store
-from services.cases.sources.agreements import Allowed
-from services.cases.sources.commands import WITHDRAWN
-from services.cases.sources.domain import ClaimedQuestion
 
 log = logging.getLogger(__name__)
 

@@ -16,11 +16,11 @@ from services.cases.catalogue import registry_kinds
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.evidence_kinds import Kind, all_kinds
 from services.cases.encryption import ciphers_of
+from services.cases.evidence_sources.domain import ClaimedQuestion
 from services.cases.registries.adapter import Answer
 from services.cases.registries.answer_delivery import deliver
 from services.cases.registries.settings import RegistrySettings
 from services.cases.registries.worker import RegistryWorker
-from services.cases.sources.domain import ClaimedQuestion
 from services.cases.transaction import Transaction
 
 _CONNECTIONS = 3

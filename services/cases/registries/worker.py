@@ -14,10 +14,10 @@ from chassis.observability import dependency_health
 from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from services.cases.catalogue.evidence_kinds import Kind
+from services.cases.evidence_sources.domain import ClaimedQuestion, Registry
 from services.cases.registries import commands
 from services.cases.registries.adapter import Answer, HttpRegistry, NoAnswer, open_registry
 from services.cases.registries.commands import Attempt, Deliver
-from services.cases.sources.domain import ClaimedQuestion, Registry
 
 log = logging.getLogger(__name__)
 

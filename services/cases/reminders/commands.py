@@ -17,7 +17,7 @@ from contracts.events import AnswerDue, ApplyNow, AppointmentNear, CertificateEn
 from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import store as attachments
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.documents import outstanding_requests
 from services.cases.reminders import store
 from services.cases.results import store as results

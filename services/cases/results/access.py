@@ -8,7 +8,7 @@ from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted
 from services.cases import store as cases
 from services.cases.case_number import is_case_number
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.cross_region.issuing_authority import Issuer, issuer_of
 from services.cases.results import store
 from services.cases.results.domain import Content, Result

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from services.cases.catalogue.cache import VERSIONS
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import UNIQUE, granted_in
 from services.cases.encryption import Ciphers
 from services.cases.results import domain, number_blind_index, store, uniqueness

@@ -18,7 +18,7 @@ from services.cases.attachments.views import to_check_view
 from services.cases.case_number import filing_day
 from services.cases.casework import idempotency, staff_version_conflicts
 from services.cases.casework.staff_notifications import notify_lost_basis
-from services.cases.catalogue.model import LANGUAGES, ServiceItem
+from services.cases.catalogue.in_memory import LANGUAGES, ServiceItem
 from services.cases.locking_and_history import add_history_entry
 from services.cases.results import domain, issuance, official_seals, store
 from services.cases.results.access import issuer_in, require_result

@@ -11,7 +11,7 @@ from contracts.errors import Fault, InvalidInput
 from services.cases import store as cases
 from services.cases import validation
 from services.cases.case_number import filing_day
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
 from services.cases.results import money_format
 from services.cases.results.photos import photo_errors

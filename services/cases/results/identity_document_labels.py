@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from contracts.identity_documents import ID_NUMBER
-from services.cases.answer_rules import DOCUMENT
+from services.cases.answer_validation import DOCUMENT
 from services.cases.catalogue.result_fields import Fields
 
 _CARD: Final = {"zh-Hans": "居民身份证", "zh-Hant": "居民身份證", "en": "Resident identity card"}

@@ -18,7 +18,7 @@ from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import result_file
 from services.cases.case_number import filing_day
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.cross_region.issuing_authority import name_on_results
 from services.cases.results import certificate_replacement_rules, domain, numbering, official_seals, store

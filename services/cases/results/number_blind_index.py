@@ -15,11 +15,11 @@ from contracts import typed
 from contracts.id_numbers import id_number
 from contracts.questions import kind_of
 from contracts.questions.question import DECIMALS
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
 from services.cases.encryption import AnswerHashes
-from services.cases.references.domain import search_key
-from services.cases.references.store import CERTIFICATE
+from services.cases.external_references.domain import search_key
+from services.cases.external_references.store import CERTIFICATE
 from services.cases.results import money_format, store
 from services.cases.results.domain import Content, Result
 from services.cases.transaction import Transaction

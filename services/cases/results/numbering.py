@@ -15,10 +15,10 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from contracts.errors import Fault, InvalidInput
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
-from services.cases.references import store as references
-from services.cases.references.store import Reference
+from services.cases.external_references import store as references
+from services.cases.external_references.store import Reference
 from services.cases.results import domain, number_blind_index, store, uniqueness
 from services.cases.results.domain import Result
 from services.cases.results.granted_fields import POINTER

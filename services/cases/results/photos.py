@@ -17,7 +17,7 @@ from services.cases import store as cases
 from services.cases.attachments import domain as files
 from services.cases.attachments import store
 from services.cases.attachments.domain import Attachment, printed_in
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.results.domain import CERTIFICATE, Result
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states

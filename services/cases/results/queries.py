@@ -15,8 +15,8 @@ from services.cases import access_log
 from services.cases import store as cases
 from services.cases.beneficiary_name import list_named
 from services.cases.case_number import filing_day
-from services.cases.catalogue.amendments import amendments_of
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.amendment_services import amendments_of
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.draft_access import parse_id
 from services.cases.joint_parts.domain import lost_basis

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
 from services.cases.results import domain, number_blind_index
 from services.cases.results.domain import Content, Result

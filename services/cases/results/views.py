@@ -10,11 +10,11 @@ from typing import Any, Final
 from contracts.actors import is_company
 from contracts.questions import decimals
 from services.cases.catalogue import applicant_facts
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
+from services.cases.cross_region.city_directory import Places
 from services.cases.cross_region.contacts import contacts_of_case
 from services.cases.cross_region.issuing_authority import Issuer
-from services.cases.cross_region.office_directory import Places
 from services.cases.results import domain, identity_document_labels, money_format
 from services.cases.results.domain import Content, Result
 from services.cases.views import time_view

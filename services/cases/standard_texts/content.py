@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from contracts.errors import Fault, InvalidInput
 from services.cases import validation
-from services.cases.catalogue.model import LANGUAGES, Catalogue
+from services.cases.catalogue.in_memory import LANGUAGES, Catalogue
 from services.cases.standard_texts import domain
 
 MAX_TITLE: Final = 100

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.standard_texts.content import TEXT, TITLE, Texts
 from services.cases.validation import MAX_NOTE
 

@@ -7,7 +7,7 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.catalogue import listing
-from services.cases.catalogue.model import Filter
+from services.cases.catalogue.in_memory import Filter
 from services.cases.standard_texts import commands, queries
 
 

@@ -26,7 +26,7 @@ from contracts.errors import (
     TooManyWaiting,
 )
 from contracts.filters import MOST_PATTERNS, EventFilter
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.subscriptions import domain, queries, queue_state, store, webhooks
 from services.cases.subscriptions.domain import Agreement, Owner, Request, Subscription
 from services.cases.subscriptions.filters import PartnerOffer, changed, field_error, require_filter

@@ -41,7 +41,7 @@ class Case:
     `agents` are the accounts of the guardians and agents who have acted for the applicant in this case, separated by
     spaces. A trigger on the history adds them.
 
-    `is_identified` says that the applicant's own ID card is not needed (`services.cases.prefilling.own_id`).
+    `is_identified` says that the applicant's own ID card is not needed (`services.cases.prefilling.id_card_waiver`).
 
     Only items with `step_rules` use these: `step_sequence` is the entry by which the case came to its step, and
     `step_ends_from` the first day on which that may end. `barred_officer` has done the previous step of staff.

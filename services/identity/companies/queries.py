@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
 from services.identity.audit_log.queries import list_page
 from services.identity.companies import store
@@ -22,7 +22,7 @@ def list_companies(tx: Transaction, *, has_register: bool) -> Memberships:
     rows = store.list_of_person(tx.session, actor.subject if is_served else require_known_client(actor), tx.now)
     return Memberships(
         memberships=[_membership(store.member_of(row), row._mapping) for row in rows],
-        is_enabled=finished_releases.is_finished(tx.session, RELEASE),
+        is_enabled=feature_gates.is_finished(tx.session, RELEASE),
         has_register=has_register,
     )
 

@@ -1,12 +1,12 @@
-"""Appoints a company's legal representative, and lets a clerk prove one. `persons.company_checks` has the proof by the
-company register."""
+"""Appoints a company's legal representative, and lets a clerk prove one. `persons.company_registry_checks` has the
+proof by the company register."""
 
 from __future__ import annotations
 
 import uuid
 from dataclasses import replace
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from contracts import access
 from contracts.errors import ActionNotAllowed, NotPermitted
 from contracts.responses.companies import REPRESENTATIVE, Confirmation
@@ -23,7 +23,7 @@ from services.identity.transaction import Transaction
 
 def require_enabled(tx: Transaction) -> None:
     """Raise `ActionNotAllowed` during an upgrade. Everything else needs a company, so only its creation is gated."""
-    if not finished_releases.is_finished(tx.session, RELEASE):
+    if not feature_gates.is_finished(tx.session, RELEASE):
         raise ActionNotAllowed("add_company", "upgrading")
 
 

@@ -16,22 +16,22 @@ from services.identity.identifiers import store as persons
 from services.identity.persons import (
     account_closure,
     assurance_levels,
-    company_checks,
+    company_registry_checks,
     contact_change,
     contact_in_use_notices,
     contacts,
     counter_registration,
     email_bounces,
-    language,
+    language_preference,
     partner_applicant_accounts,
     password_change,
     personal_data_export,
+    population_registry_checks,
     prefill_facts,
     registration,
-    registry_use_cases,
     security_overview,
     sender_lookup,
-    text_size,
+    text_size_preference,
     written_authority,
 )
 from services.identity.persons.company_registry_client import company_registry
@@ -58,8 +58,8 @@ class PersonEntrypoints(IdentityBase):
 
     check_registration = rpc_with_call(registration.check_details)
     answer_claims = rpc_in_transaction(contact_in_use_notices.answer_claims)
-    choose_language = rpc_in_transaction(language.choose_language)
-    choose_text_size = rpc_in_transaction(text_size.choose_text_size)
+    choose_language = rpc_in_transaction(language_preference.choose_language)
+    choose_text_size = rpc_in_transaction(text_size_preference.choose_text_size)
 
     @rpc
     def get_assurance(self) -> dict[str, Any]:
@@ -74,7 +74,7 @@ class PersonEntrypoints(IdentityBase):
         if asked is None:
             # a gateway of the previous release cannot forward the request to the register
             return assurance_levels.check_registry(self._call(), _registry(self.settings), id_number)
-        return registry_use_cases.check_registry(self._call(), self.settings, id_number, asked, name)
+        return population_registry_checks.check_registry(self._call(), self.settings, id_number, asked, name)
 
     raise_assurance = rpc_with_call(assurance_levels.raise_at_counter)
     prove_presence = rpc_with_call(counter_registration.serve_card)
@@ -82,20 +82,22 @@ class PersonEntrypoints(IdentityBase):
     @rpc
     def register_at_counter(self, id_number: str, name: str, asked: RoundTrip | None = None) -> dict[str, Any]:
         if asked is not None:
-            return registry_use_cases.register_at_counter(self._call(), self.settings, id_number, name, asked)
+            return population_registry_checks.register_at_counter(self._call(), self.settings, id_number, name, asked)
         registry = _registry(self.settings) if self.settings.registry_url is not None else None
         return counter_registration.register_at_counter(self._call(), registry, id_number, name)
 
     @rpc
     def claim_company(self, credit_code: str, asked: RoundTrip) -> dict[str, Any]:
-        return company_checks.claim(self._call(), RegistryAccess.of_companies(self.settings), credit_code, asked)
+        return company_registry_checks.claim(
+            self._call(), RegistryAccess.of_companies(self.settings), credit_code, asked
+        )
 
     @timer(interval=300, ends_things=True)
     def check_companies(self) -> bool:
         if self.settings.company_registry_url is None:
             return False
         registry = company_registry(RegistryAccess.of_companies(self.settings))
-        return company_checks.check_nightly(replace(self._call(), actor=SYSTEM), registry)
+        return company_registry_checks.check_nightly(replace(self._call(), actor=SYSTEM), registry)
 
     prove_by_authority = rpc_with_call(written_authority.prove_by_authority)
     identify_for_partner = rpc_with_call(partner_applicant_accounts.identify_for_partner)

@@ -28,9 +28,9 @@ from services.identity.accounts.roles import Post, in_order
 from services.identity.identifiers.domain import Particulars
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
-from services.identity.staff import bulk_store, commands, invitations, onboarding, sheet_rows
-from services.identity.staff.sheet_matching import Known, Matching, choose_usernames, wished_usernames
-from services.identity.staff.sheet_rows import Person, error
+from services.identity.staff import bulk_store, commands, import_validation, invitations, onboarding
+from services.identity.staff.import_matching import Known, Matching, choose_usernames, wished_usernames
+from services.identity.staff.import_validation import Person, error
 from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction
 
@@ -98,7 +98,7 @@ def import_staff(
         raise InvalidInput([Fault(pointer="/rows", rule="maxItems", value=MAX_ROWS)])
     if disable_missing and not rows:
         raise InvalidInput([Fault(pointer="/rows", rule="minItems", value=1)])
-    people, errors = call.offload(sheet_rows.read, rows)
+    people, errors = call.offload(import_validation.read, rows)
     with call.transaction() as tx:
         if not dry_run:
             # also makes two imports of one sheet wait for each other, so that nobody gets two accounts
@@ -142,11 +142,11 @@ def _plan_additions(call: Call, session: Session, plan: _Plan, people: Sequence[
     candidates = {*(username for username, _ in named), *(username for wished in wishes for username in wished)}
     taken = bulk_store.list_usernames(session, {username.rstrip(string.digits) for username in candidates})
     for username, person in named:
-        if username in taken or not sheet_rows.is_usable(username, person):
+        if username in taken or not import_validation.is_usable(username, person):
             plan.errors.append(error(person.row, "username", "taken" if username in taken else "format"))
     chosen = choose_usernames(wishes, taken | {username for username, _ in named})
     for username, person in (*named, *zip(chosen, matching.newcomers, strict=True)):
-        plan.errors += sheet_rows.post_errors(person.row, person.post)
+        plan.errors += import_validation.post_errors(person.row, person.post)
         plan.steps.append(_Step(username, person.name, person))
 
 
@@ -154,7 +154,7 @@ def _plan_changes(plan: _Plan, matching: Matching) -> None:
     for row, known in matching.accounts.items():
         retained = {kind: getattr(known.post, kind) for kind in row.keeps}
         person = replace(row, post=replace(row.post, **retained)) if retained else row
-        plan.errors += sheet_rows.post_errors(person.row, person.post)
+        plan.errors += import_validation.post_errors(person.row, person.post)
         if known.is_protected:
             plan.errors.append(error(person.row, "username", "protected_account"))
             continue

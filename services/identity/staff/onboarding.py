@@ -18,7 +18,7 @@ from services.identity.identifiers.lookup import username_errors
 from services.identity.password_hashing import INVITED_HASH
 from services.identity.staff import bulk_store, invitations
 from services.identity.staff.commands import record_changes
-from services.identity.staff.sheet_rows import MAX_NAME
+from services.identity.staff.import_validation import MAX_NAME
 from services.identity.transaction import Call, Transaction
 
 _TEXTS = ("username", "name", "email", "phone", "department", "hall", "locale")

@@ -10,7 +10,7 @@ from dataclasses import replace
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.notify.bookings import is_outdated
+from services.notify.booking_times import is_outdated
 from services.notify.deliveries import has_left_digest
 from services.notify.domain import MAIL
 from services.notify.preferences.store import tokens_of

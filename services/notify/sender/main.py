@@ -8,7 +8,7 @@ from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
-from chassis.domain.city_copy import COPY
+from chassis.domain.city_replica import COPY
 from chassis.observability import logs
 from contracts import security
 from services.notify import city
@@ -24,11 +24,11 @@ from services.notify.gateway_api_client import open_api
 from services.notify.otp_client import CodeClient
 from services.notify.preferences.topics import DIGEST
 from services.notify.security_notice_client import NoticeClient
-from services.notify.sender.channels import fallbacks, open_channels, warn_of_missing_sms
 from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TemplateTests
 from services.notify.sender.cross_post_content import Bulletins
 from services.notify.sender.digest_rendering import Digests
 from services.notify.sender.night_hours import Night
+from services.notify.sender.provider_factory import fallbacks, open_channels, warn_of_missing_sms
 from services.notify.sender.quiet_hours import STAFF
 from services.notify.sender.receipt_listener import ReceiptListener
 from services.notify.sender.settings import SenderSettings

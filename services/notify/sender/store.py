@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.notify.bookings import is_outdated
+from services.notify.booking_times import is_outdated
 from services.notify.deliveries import is_superseded, settle_listed
 from services.notify.domain import SMS
 from services.notify.preferences.topics import DIGESTS, PLEASE_COME, SUPERSEDED_BY

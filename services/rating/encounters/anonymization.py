@@ -16,7 +16,6 @@ from typing import Final
 
 from contracts.actors import Actor
 from services.rating import default_ratings
-from services.rating.after_rating import follow
 from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
 from services.rating.encounters.anonymity_sets import AnonymitySets, find_anonymity_sets
 from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of, with_new_request_ids
@@ -26,6 +25,7 @@ from services.rating.encounters.rating_content import contacts_behind, generaliz
 from services.rating.encounters.score_reasons import HANDLING
 from services.rating.pictures import store as pictures
 from services.rating.rating_record import Opinion
+from services.rating.rating_side_effects import follow
 from services.rating.transaction import Transaction
 
 BATCH_SIZE: Final = 500

@@ -25,8 +25,8 @@ from chassis.db.rate_limits import Rule
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating.domain import SCORES, is_name
 from services.rating.encounters.domain import CHANGEABLE
+from services.rating.feedback_tickets.views import time_view
 from services.rating.pictures.store import take_back
-from services.rating.tickets.views import time_view
 from services.rating.transaction import Transaction
 
 WITHOUT_COOKIE: Final = Rule("burst-without-cookie", 10, timedelta(hours=2))

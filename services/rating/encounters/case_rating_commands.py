@@ -16,12 +16,12 @@ from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated
 from contracts.events import CaseClosed, CaseEvent, CaseReopened, RatingGiven, RatingInvited, RatingReminded
 from services.rating import default_ratings, domain, store
-from services.rating.after_rating import follow
 from services.rating.domain import RatedCase
 from services.rating.encounters import pending_anonymous_ratings
 from services.rating.encounters import store as encounters
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
+from services.rating.rating_side_effects import follow
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
 

@@ -22,7 +22,6 @@ from contracts.events import (
     RatingChanged,
 )
 from services.rating import default_ratings
-from services.rating.after_rating import follow
 from services.rating.domain import RatedCase
 from services.rating.encounters import domain, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_commands import change_anonymous, rate_anonymously
@@ -34,6 +33,7 @@ from services.rating.encounters.views import named_view
 from services.rating.pictures.commands import of_change, require_pictures
 from services.rating.pictures.views import pictures_view
 from services.rating.rating_record import Opinion
+from services.rating.rating_side_effects import follow
 from services.rating.rectifications.queries import answer_day
 from services.rating.transaction import Transaction
 

@@ -29,6 +29,10 @@ from contracts.events import (
 )
 from contracts.regions import is_within
 from services.rating.domain import is_name
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import ASKER, DEPARTMENT, MESSAGE, Step, Ticket, parties_of, require_text
+from services.rating.feedback_tickets.staff_departure import keeps, require_at_work
 from services.rating.messages import domain, store
 from services.rating.messages.domain import Message
 from services.rating.messages.events import emit
@@ -37,10 +41,6 @@ from services.rating.messages.queries import SILENCE, described, require_readabl
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import ASKER, DEPARTMENT, MESSAGE, Step, Ticket, parties_of, require_text
-from services.rating.tickets.staff_departure import keeps, require_at_work
 from services.rating.transaction import Transaction
 
 MAX_MERGED: Final = 100

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
-from services.rating.tickets.domain import (
+from services.rating.feedback_tickets.domain import (
     ASKER,
     DEPARTMENT,
     MAX_TEXT,

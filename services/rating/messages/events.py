@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from chassis.messaging import outbox
 from contracts.events import MessageEscalated, MessageEvent
-from services.rating.tickets.domain import OVERDUE, Ticket
+from services.rating.feedback_tickets.domain import OVERDUE, Ticket
 from services.rating.transaction import Transaction
 
 

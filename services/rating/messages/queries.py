@@ -15,16 +15,16 @@ from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_within
 from services.rating import access_log
 from services.rating.domain import is_name
+from services.rating.feedback_tickets import queries as tickets
+from services.rating.feedback_tickets import staff_names
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import ASKER, MESSAGE, Entry, Ticket, parties_of
+from services.rating.feedback_tickets.views import entry_view
 from services.rating.messages import domain, store
 from services.rating.messages.pii_detection import find_identifying
 from services.rating.messages.views import BEGINNING, message_view, published_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.pictures.store import list_pictures
-from services.rating.tickets import queries as tickets
-from services.rating.tickets import staff_names
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import ASKER, MESSAGE, Entry, Ticket, parties_of
-from services.rating.tickets.views import entry_view
 from services.rating.transaction import Transaction
 
 SILENCE: Final = "message-silence"

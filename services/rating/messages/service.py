@@ -12,10 +12,10 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE
 from services.rating.messages import actions, name_review, queries, submission
 from services.rating.messages.events import emit_escalated
-from services.rating.tickets import commands as tickets
-from services.rating.tickets.domain import MESSAGE, OVERDUE
 
 
 class MessageEntrypoints(RatingBase):

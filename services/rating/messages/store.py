@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.messages.domain import Message
-from services.rating.tickets.domain import Ticket
 
 _COLUMNS: Final = tuple(field.name for field in fields(Message))
 _LISTED: Final = ", ".join(_COLUMNS)

@@ -15,16 +15,16 @@ from chassis.db.rate_limits import Bucket, Rule
 from contracts.envelope import Envelope
 from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
 from contracts.events import AccountsJoined, MessageReceived
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import MESSAGE, Ticket, require_text
+from services.rating.feedback_tickets.views import ticket_view
 from services.rating.messages import domain, store
 from services.rating.messages.domain import PRIVATE, WISHED, Message, Written
 from services.rating.messages.events import emit
 from services.rating.messages.queries import get_message
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import MESSAGE, Ticket, require_text
-from services.rating.tickets.views import ticket_view
 from services.rating.transaction import Transaction
 
 WRITING: Final = Rule("messages", 10, timedelta(minutes=6))

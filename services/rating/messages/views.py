@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from contracts.actors import Actor
+from services.rating.feedback_tickets.domain import Ticket
+from services.rating.feedback_tickets.views import ticket_view, time_view
 from services.rating.messages.domain import Message
-from services.rating.tickets.domain import Ticket
-from services.rating.tickets.views import ticket_view, time_view
 
 BEGINNING: Final = 120
 """How many characters of a message a list shows at most."""

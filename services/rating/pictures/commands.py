@@ -19,9 +19,9 @@ from chassis.util import request_context
 from contracts.actors import SYSTEM_SUBJECT
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from contracts.files import MAX_BYTES, PICTURES
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.pictures import store
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 MAX_PICTURES: Final = 3

@@ -20,10 +20,10 @@ from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import start_of
 from chassis.messaging import outbox
 from contracts.events import RaterAsked
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import store
 from services.rating.rectifications.domain import ASK_AGAIN
 from services.rating.statistics.validation import before
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import store
 from services.rating.transaction import Transaction
 
 ASK: Final = "raters-asked"

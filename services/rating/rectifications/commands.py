@@ -9,10 +9,8 @@ from typing import Any, Final
 
 from chassis.db.job_scheduler import Due
 from contracts.errors import ActionNotAllowed, NotFound
-from services.rating.rectifications import counters, domain, events, store
-from services.rating.rectifications.domain import OUTCOMES, SILENCE
-from services.rating.tickets import commands as tickets
-from services.rating.tickets.domain import (
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets.domain import (
     ASKED,
     ASKER,
     OVERDUE,
@@ -23,7 +21,9 @@ from services.rating.tickets.domain import (
     require_step,
     require_text,
 )
-from services.rating.tickets.staff_departure import require_at_work
+from services.rating.feedback_tickets.staff_departure import require_at_work
+from services.rating.rectifications import counters, domain, events, store
+from services.rating.rectifications.domain import OUTCOMES, SILENCE
 from services.rating.transaction import Transaction
 
 LIMIT: Final = tickets.limit_of(RECTIFICATION)

@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from typing import Final
 
+from services.rating.feedback_tickets import store
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.rectifications.domain import RAISED, SILENCE
 from services.rating.statistics.counters import count_step
-from services.rating.tickets import store
-from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 _FACT: Final = {

@@ -13,8 +13,8 @@ from functools import lru_cache
 from typing import Final
 
 from contracts.errors import Fault, InvalidInput
+from services.rating.feedback_tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Step, Ticket
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Step, Ticket
 
 MARKED: Final = "marked"
 """The status of a rating that is not bad, but whose text may be a complaint. It becomes a rectification only if an

@@ -19,9 +19,9 @@ from contracts.events import (
     RectificationSettled,
     RectificationVerified,
 )
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.rectifications import store
 from services.rating.rectifications.domain import is_begun
-from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 _EVENT_OF_STEP: Final[dict[str, type[RectificationEvent]]] = {

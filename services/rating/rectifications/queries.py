@@ -10,14 +10,14 @@ from chassis.domain.working_days import add_days
 from contracts.errors import NotFound
 from services.rating import access_log
 from services.rating import domain as ratings
+from services.rating.feedback_tickets import queries as tickets
+from services.rating.feedback_tickets import staff_names
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import ASKER, RECTIFICATION, Ticket, parties_of
+from services.rating.feedback_tickets.views import ticket_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.rectifications import domain, store
 from services.rating.rectifications.views import rater_view, staff_view, with_rating
-from services.rating.tickets import queries as tickets
-from services.rating.tickets import staff_names
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import ASKER, RECTIFICATION, Ticket, parties_of
-from services.rating.tickets.views import ticket_view
 from services.rating.transaction import Transaction
 
 

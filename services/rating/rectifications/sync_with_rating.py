@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, time
 
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets.domain import RECTIFICATION, Step, Ticket
 from services.rating.pictures import commands as pictures
 from services.rating.rating_record import GOOD, Opinion
 from services.rating.rectifications import counters, domain, events, store
 from services.rating.rectifications.commands import take
 from services.rating.rectifications.domain import BEGIN, DISMISSED, LOWER, MARK, MARKED, RAISE, RAISED, UNVERIFIED
 from services.rating.rectifications.store import Rated
-from services.rating.tickets import commands as tickets
-from services.rating.tickets.domain import RECTIFICATION, Step, Ticket
 from services.rating.transaction import Transaction
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
+from services.rating.feedback_tickets.domain import ASKED, ASKER, Entry, Ticket, allowed
+from services.rating.feedback_tickets.views import entry_view, time_view
 from services.rating.rectifications.domain import DECISIONS, STEPS, TO_RATER, actions_of
 from services.rating.rectifications.store import Rated
-from services.rating.tickets.domain import ASKED, ASKER, Entry, Ticket, allowed
-from services.rating.tickets.views import entry_view, time_view
 
 _CITIZEN: Final = "citizen"
 _HIDDEN: Final = frozenset({"limit", "confirm", "verify", "appeal", "refuse", "return"})

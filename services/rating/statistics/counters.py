@@ -6,10 +6,9 @@ numbers.
 
 Code that saves a fact calls one function here, in the same transaction and only if the fact is new:
 
-- `count_opinion(tx, opinion, before)` for a new or changed rating. `services.rating.after_rating.follow` does it for
-  all.
+- `count_opinion(tx, opinion, before)` for a new or changed rating. `rating_side_effects.follow` does it for all.
 - `count_step(tx, ticket, fact)` for a step of a rectification, the work that follows a bad rating. `fact` is one of
-  `STEPS`. It is called after `tickets.commands` has saved the step.
+  `STEPS`. It is called after `feedback_tickets.commands` has saved the step.
 
 Each fact is counted at most once for a rectification, so an answer that is changed later is not counted again. If a
 fact turns out to be wrong, for example because an appeal shows that a rating was not `unfounded`, then `count_step(tx,
@@ -34,8 +33,8 @@ from sqlalchemy import TextClause, text
 
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 SERVED: Final = "served"

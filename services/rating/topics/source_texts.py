@@ -11,8 +11,8 @@ from chassis.domain.working_days import day_of
 from contracts.regions import is_competent
 from services.rating import access_log
 from services.rating.domain import may_see
-from services.rating.tickets.domain import Ticket, parties_of
-from services.rating.tickets.store import load_all
+from services.rating.feedback_tickets.domain import Ticket, parties_of
+from services.rating.feedback_tickets.store import load_all
 from services.rating.topics.grouping import MESSAGES
 from services.rating.transaction import Transaction
 

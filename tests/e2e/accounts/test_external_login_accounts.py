@@ -12,7 +12,7 @@ import pyotp
 import pytest
 
 from onehall.local.platform import Platform
-from services.identity.demo_logins import ZHELIBAN, logins
+from services.identity.demo_external_logins import ZHELIBAN, logins
 from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
 from tests.support.servers.processes import wait_until

@@ -23,7 +23,7 @@ from cli.demo.stories import PASSWORD
 from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.wecom import Colleague
 from onehall.local.platform import Platform
-from services.identity import demo_logins as demo
+from services.identity import demo_external_logins as demo
 from services.identity.notices.staff_sync_scheduler import SYNC_INTERVAL
 from tests.support.factories.demo_users import APP, People
 from tests.support.servers.processes import wait_until

@@ -14,7 +14,7 @@ from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import list_drafts
 from services.cases.drafts.start_page import get_start
 from services.cases.lists.queries import list_cases
-from services.cases.overview import queries as overview
+from services.cases.my_cases import queries as overview
 from services.cases.progress.queries import list_standing
 from services.cases.results.queries import list_certificates
 from tests.support.cases.transactions import SHIPPED, opened

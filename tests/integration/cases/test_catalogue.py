@@ -20,7 +20,7 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemNotOnline, NotPermitted, ServiceUnavailable
 from services.cases import commands, queries
 from services.cases.application_payload import Application
-from services.cases.catalogue import cache, home_page, publishing, readiness, store, withdrawal, yaml_loader
+from services.cases.catalogue import cache, home_page, launch_readiness, publishing, store, withdrawal, yaml_loader
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.city import store as city_store
@@ -150,7 +150,7 @@ def test_outside_the_demo_shipped_items_get_fixes_and_none_is_added(cases_databa
 def test_operators_learn_which_items_are_still_those_of_the_demo(cases_database, publish, item):
     def reported(*roles):
         with cases_database.transaction() as session:
-            return readiness.get_readiness(session, Actor("jane", "web", roles=roles), cache.load(session))
+            return launch_readiness.get_readiness(session, Actor("jane", "web", roles=roles), cache.load(session))
 
     cache.published(cases_database)
     with cases_database.transaction() as session:

@@ -20,7 +20,7 @@ from contracts.actors import Actor
 from contracts.city import empty_directory
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.halls import store as tickets
+from services.cases.hall_queue import store as tickets
 from services.cases.subscriptions import commands as subscriptions
 from tests.support.cases.city import Replica
 from tests.support.cases.workflow import Work
@@ -253,7 +253,7 @@ def test_lines_name_known_services_and_wait_for_the_end_of_an_upgrade(demo, monk
         return [each["rule"] for each in result["errors"]]
 
     assert (refusals("residence-permit"), refusals("nothing")) == ([], ["line-item"])
-    monkeypatch.setattr("chassis.db.finished_releases.is_finished", lambda *_: False)
+    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda *_: False)
     assert refusals("residence-permit") == ["line-upgrade"]
 
 

@@ -27,7 +27,7 @@ from contracts.errors import (
 from contracts.events import RatingGiven, RectificationOpened
 from services.cases import commands, queries
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.cases.transactions import transaction
 

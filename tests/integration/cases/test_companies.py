@@ -14,7 +14,7 @@ from services.cases.attachments import domain as attachments
 from services.cases.attachments.begin_upload import begin_attachment
 from services.cases.beneficiary_name import list_named, named_view
 from services.cases.casework import advisers, assignable_officers
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
@@ -23,7 +23,7 @@ from services.cases.drafts.renewal import renew_certificate
 from services.cases.evidence import consent
 from services.cases.evidence.domain import Source
 from services.cases.lists import queries as lists
-from services.cases.overview import queries as overview
+from services.cases.my_cases import queries as overview
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.progress import store as progress
 from services.cases.results.queries import get_result, list_certificates, verify

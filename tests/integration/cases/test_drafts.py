@@ -28,7 +28,7 @@ from services.cases import commands, encryption
 from services.cases import store as cases_store
 from services.cases.application_payload import Application
 from services.cases.catalogue import publishing
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import device_handover, queries

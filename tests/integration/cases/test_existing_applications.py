@@ -15,7 +15,7 @@ from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.start_page import get_start
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.overview import queries as overview
+from services.cases.my_cases import queries as overview
 from tests.support.cases.transactions import SHIPPED, transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from services.cases.catalogue import cache, publishing, store, withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.source import questions
+from services.cases.catalogue.source import question_compiler
 from services.cases.catalogue.source.publishing import MAX_BULLETINS, apply, plan_import, plan_opening
 from tests.support.servers.command_line import call_command
 
@@ -70,7 +70,7 @@ def test_an_import_changes_only_what_differs_and_keeps_a_service_open(city, monk
     city.opens("A1", "A2")
     assert [each["code"] for each in city.item("A1")["documents"]] == ["vaccination", "form"]
 
-    monkeypatch.setitem(questions.defaults()["steps"], "decide", "新版本的措辞")
+    monkeypatch.setitem(question_compiler.defaults()["steps"], "decide", "新版本的措辞")
     plan = city.imports(guide("A1", promised_days=2), guide("A2"))
     assert (plan.changed, plan.unchanged) == (["A1"], ["A2"])
     assert [city.item("A1")[key] for key in ("online", "version", "promised_days")] == [True, 3, 2]

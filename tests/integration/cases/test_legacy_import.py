@@ -26,9 +26,9 @@ from services.cases.applicant_contact.queries import list_postal_addresses
 from services.cases.attachments import commands as attachments
 from services.cases.casework import assignable_officers, deadline_timers
 from services.cases.documents import outstanding_requests
+from services.cases.external_references.store import find_cases
 from services.cases.lists import queries as lists
 from services.cases.progress.queries import list_standing
-from services.cases.references.store import find_cases
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.encryption_keys import KEY

@@ -15,7 +15,7 @@ from services.cases import commands, personal_data_export
 from services.cases.application_payload import Application
 from services.cases.casework import notes
 from services.cases.casework.tokenizer import tokenize
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import export, person_search, queries, store, worklist
 from services.cases.subscriptions import queries as subscription_queries

@@ -15,7 +15,7 @@ from gateway.api.item_schemas import Granted, ItemDocument
 from services.cases import commands, personal_data_export, queries, store
 from services.cases.attachments.begin_upload import begin_attachment
 from services.cases.attachments.commands import receive_part
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents.queries import list_documents
 from services.cases.drafts.commands import save_draft
 from services.cases.drafts.queries import get_draft, list_drafts

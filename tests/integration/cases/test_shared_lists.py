@@ -6,7 +6,7 @@ import pytest
 import xlsxwriter
 from sqlalchemy import text
 
-from chassis.domain import shared_lists
+from chassis.domain import shared_option_lists
 from gateway import city
 from services.cases import validation
 from tests.support.cases.city import Replica
@@ -43,7 +43,7 @@ def test_a_list_changes_without_republishing_and_old_answers_stay_valid(run, loa
     replica = Replica(cases_database)
     tag = replica.call("get_city")["tag"]
     assert "1 new, 1 no longer offered\n  第一小学" in load("代码,名称\n01,东城小学（北区）\n02,实验小学\n")[1]
-    shared_lists.use({})
+    shared_option_lists.use({})
     replica.call("refresh_catalogue")
     item = replica.call("get_item", "transfer")
     form = validation.validator(item["form"])
@@ -51,7 +51,7 @@ def test_a_list_changes_without_republishing_and_old_answers_stay_valid(run, loa
     assert [len(validation.errors_in(validation.as_filed(each, form), form)) for each in answers] == [0, 0, 1]
     assert item["version"] == 1
 
-    shared_lists.use({})
+    shared_option_lists.use({})
     client = make_gateway_client(FakeRpc())
     city.use(replica.call("get_city", tag))
     assert [(each["value"], each["is_closed"]) for each in client.get("/api/v1/lists/schools").json()["items"]] == [

@@ -12,7 +12,7 @@ from services.cases import commands, queries, store
 from services.cases.attachments.begin_upload import begin_attachment
 from services.cases.attachments.commands import receive_part
 from services.cases.attachments.store import list_handed_in
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents.outstanding_requests import list_lacking
 from services.cases.drafts.commands import save_draft
 from services.cases.drafts.queries import list_documents

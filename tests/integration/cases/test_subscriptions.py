@@ -29,7 +29,7 @@ from contracts.errors import (
     TooManySubscriptions,
     TooManyWaiting,
 )
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.service import CasesService
 from services.cases.subscriptions import commands, domain, queries

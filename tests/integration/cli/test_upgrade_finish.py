@@ -10,7 +10,7 @@ from cli.common import process_status, unfinished_upgrade
 from cli.common.process_status import ProcessStatus
 from contracts.release import VERSION
 from services.cases.catalogue import publishing, yaml_loader
-from services.cases.catalogue.source.checks import check_files
+from services.cases.catalogue.source.file_validation import check_files
 from services.cases.partners import store as partners
 from services.cases.partners.domain import FilingAgreement
 from tests.support.factories.encryption_keys import KEY

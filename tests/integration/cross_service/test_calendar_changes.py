@@ -17,10 +17,10 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.office_directory import Places
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import MESSAGE, Step, Ticket
+from services.cases.cross_region.city_directory import Places
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.calendars import WithDayOff
 from tests.support.rating.transactions import rating_transaction

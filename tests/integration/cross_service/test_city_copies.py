@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.domain import city_copy
-from chassis.domain.city_copy import CityCopy
+from chassis.domain import city_replica
+from chassis.domain.city_replica import CityCopy
 from contracts.envelope import MAX_BYTES, Envelope
 from services.cases.city.announcement import announce
 from tests.support.gateway.city import make_city, named
@@ -35,7 +35,7 @@ def started_after(database, events):
     """Handle these events, and return the copy that a process has when it starts afterwards."""
     for event in events:
         with database.transaction() as session:
-            city_copy.save(session, event)
+            city_replica.save(session, event)
     copy = CityCopy()
     copy.reload(database)
     return copy

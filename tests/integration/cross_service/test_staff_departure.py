@@ -17,11 +17,11 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.casework import assignable_officers, staff_departure
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION, Places
-from services.rating.tickets import commands as tickets
-from services.rating.tickets import staff_departure as ticket_departure
-from services.rating.tickets import store as ticket_store
-from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Step, Ticket
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
+from services.rating.feedback_tickets import commands as tickets
+from services.rating.feedback_tickets import staff_departure as ticket_departure
+from services.rating.feedback_tickets import store as ticket_store
+from services.rating.feedback_tickets.domain import DEPARTMENT, MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.transactions import rating_transaction

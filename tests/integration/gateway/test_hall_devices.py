@@ -15,7 +15,7 @@ from chassis.domain import opening_hours
 from chassis.util import clock
 from contracts.errors import ServiceUnavailable
 from gateway.i18n import CATALOGUES
-from services.cases.halls import lines, store
+from services.cases.hall_queue import line_schedule, store
 from tests.support.checks.openapi_conformance import Description
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.city import named, set_city
@@ -137,8 +137,8 @@ def test_a_retry_gets_the_same_number_and_a_phone_follows_it(hall: Hall) -> None
 
 
 def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
-    usual = lines.require_hall
-    monkeypatch.setattr(lines, "require_hall", lambda *args: replace(usual(*args), machine_calls=True))
+    usual = line_schedule.require_hall
+    monkeypatch.setattr(line_schedule, "require_hall", lambda *args: replace(usual(*args), machine_calls=True))
     assert hall.take("1").status_code == 409
     assert hall.report("called", 2).status_code == 422
     for report in (("called", 2, 3), ("waiting", 1), ("called", 2, 3)):

@@ -18,8 +18,8 @@ from chassis.db.database import Database
 from contracts.actors import WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.sources import agreement_commands
-from services.cases.sources.agreements import Terms
+from services.cases.evidence_sources import agreement_commands
+from services.cases.evidence_sources.agreements import Terms
 from services.cases.transaction import Transaction
 from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description

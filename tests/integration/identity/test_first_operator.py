@@ -8,13 +8,13 @@ from threading import Barrier
 import pytest
 from sqlalchemy import text
 
-from cli.doctor import new_platform
+from cli.doctor import initial_setup
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import publishing, yaml_loader
 from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
-from services.identity.new_platform import commands, queries, store
+from services.identity.initial_setup import commands, queries, store
 from tests.support.identity.commands import run  # noqa: F401 - a fixture
 from tests.support.identity.oauth_driver import BASE, Driver
 
@@ -105,14 +105,14 @@ def test_the_checklist_counts_staff_and_an_email_address_that_an_operator_has_co
 
 
 def test_doctor_says_what_a_new_platform_lacks_and_names_the_items_of_the_demo(driver, cases_database, monkeypatch):
-    monkeypatch.setattr(new_platform, "identity_database", lambda: driver.database)
-    monkeypatch.setattr(new_platform, "cases_database", lambda: cases_database)
-    assert new_platform.find() == [], "the demo lacks nothing"
+    monkeypatch.setattr(initial_setup, "identity_database", lambda: driver.database)
+    monkeypatch.setattr(initial_setup, "cases_database", lambda: cases_database)
+    assert initial_setup.find() == [], "the demo lacks nothing"
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
-    assert [each.code for each in new_platform.find()] == ["no-operator", "no-items"]
+    assert [each.code for each in initial_setup.find()] == ["no-operator", "no-items"]
     driver.register(roles=("operator",))
     with cases_database.transaction() as session:
         # as release 0.4 does at its start
         publishing.seed(session, yaml_loader.read_shipped(), datetime.now(UTC))
-    (line,) = (each.to_line() for each in new_platform.find())
+    (line,) = (each.to_line() for each in initial_setup.find())
     assert ("elderly-card" in line.says, line.next) == (True, "onehall catalogue withdraw --demo")

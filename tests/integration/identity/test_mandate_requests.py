@@ -23,7 +23,7 @@ from services.identity.mandates.domain import TOKEN_TYPE
 from services.identity.otp import commands as codes
 from services.identity.otp import queries as otp_queries
 from services.identity.otp.domain import SMS, Recipient
-from services.identity.persons.commands import reencrypt
+from services.identity.persons.key_rotation import reencrypt
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.oauth_driver import COOKIE_KEY, claims_of
 

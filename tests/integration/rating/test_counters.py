@@ -18,10 +18,10 @@ from contracts.errors import CaseAlreadyRated
 from contracts.events import CaseClosed
 from services.rating.encounters import case_rating_commands
 from services.rating.encounters.commands import save_encounter
+from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters
 from services.rating.statistics.counters import FACTS, SCORES
-from services.rating.tickets.domain import RECTIFICATION, Ticket
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
 from tests.support.servers.old_schemas import stored_before

@@ -19,7 +19,7 @@ from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases.application_payload import Application
 from services.cases.attachments import begin_upload, commands, queries, reusable_files
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts

@@ -25,12 +25,12 @@ from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.requests_without_agreement import release_uncovered
+from services.cases.evidence_sources import agreement_commands
+from services.cases.evidence_sources import commands as sources
+from services.cases.evidence_sources.agreements import Terms
+from services.cases.evidence_sources.tables import registry_questions
 from services.cases.registries.answer_delivery import deliver
 from services.cases.registries.worker import RegistryWorker
-from services.cases.sources import agreement_commands
-from services.cases.sources import commands as sources
-from services.cases.sources.agreements import Terms
-from services.cases.sources.tables import registry_questions
 from tests.support.cases.transactions import ID_NUMBER, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.processes import SLOW

@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.results import commands as result_commands
 from services.cases.results import queries, store
 from services.cases.results.rate_limits import ResultKeys

@@ -8,9 +8,9 @@ import pytest
 from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from services.cases import commands, queries
+from services.cases.case_system_officials import commands as officials
 from services.cases.casework import assignable_officers
-from services.cases.catalogue.model import Catalogue
-from services.cases.officials import commands as officials
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.step_records.commands import save_step_record
 from tests.support.cases.attachments import ENTRYPOINTS, Hall
 from tests.support.cases.step_rules import item_with

@@ -13,16 +13,16 @@ from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
 from services.cases import commands
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import read_folder
 from services.cases.evidence import applicant_decisions, consent, joint_sharing, queries
 from services.cases.evidence import commands as evidence
 from services.cases.evidence.source_requests_and_history import LEFT, LIMIT
+from services.cases.evidence_sources import agreement_commands
+from services.cases.evidence_sources.agreements import Terms
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_cases
-from services.cases.sources import agreement_commands
-from services.cases.sources.agreements import Terms
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)

@@ -13,7 +13,7 @@ from contracts.actors import Actor
 from services.cases import commands
 from services.cases import store as case_store
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.reports.statistics import queries, store
 from tests.support.cases.transactions import transaction

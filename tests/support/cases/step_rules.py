@@ -6,7 +6,7 @@ from typing import Any
 
 import yaml
 
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from tests.support.repository import ROOT
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.db.database import Database, Session
 from contracts.actors import SYSTEM, Actor
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.transaction import Transaction
 from tests.support.factories.encryption_keys import CIPHERS

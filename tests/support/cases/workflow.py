@@ -15,7 +15,7 @@ from services.cases import commands, queries
 from services.cases.application_payload import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.workflow.deadlines import RULES
 from tests.support.cases.transactions import transaction
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import openpyxl
 
-from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source.compiler import compile_source
 
 HEADER = ("item_code", "name", "department", "department_code", "region", "main_item", "kind")

@@ -7,7 +7,7 @@ from html.parser import HTMLParser
 from typing import Any
 
 from contracts.errors import TextChanged
-from services.cases.item_editing.problems import problems_of
+from services.cases.item_editing.validation_errors import problems_of
 from tests.support.gateway.sessions import signed_in
 
 SOURCE = {

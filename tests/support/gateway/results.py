@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import unquote
 
-from gateway.certificates import pdf, texts
+from gateway.certificates import pdf, template_context
 from gateway.i18n import CATALOGUES
 from tests.support.gateway.fakes import NAME
 
@@ -75,7 +75,7 @@ RESULT = VERIFIED | {
 
 
 def made(printed: dict[str, Any], language: str = "zh-Hans") -> bytes:
-    return pdf.render(texts.template_data(printed, CATALOGUES[language], "https://hall.example"))
+    return pdf.render(template_context.template_data(printed, CATALOGUES[language], "https://hall.example"))
 
 
 def name_of(response: Any) -> str:

@@ -15,7 +15,7 @@ from contracts.actors import SYSTEM
 from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague
-from services.identity import demo_logins as demo
+from services.identity import demo_external_logins as demo
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.accounts.roles import Post

@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from contracts.actors import Actor
+from services.rating.feedback_tickets import commands as ticket_commands
 from services.rating.messages import actions, queries, submission
 from services.rating.messages.events import emit_escalated
-from services.rating.tickets import commands as ticket_commands
 from tests.support.rating.transactions import rating_transaction
 
 MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

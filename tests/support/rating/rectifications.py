@@ -12,7 +12,7 @@ from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
-from services.rating import after_rating
+from services.rating import rating_side_effects
 from services.rating.rating_record import Opinion
 from services.rating.rectifications import commands, queries, store
 from services.rating.statistics import counters
@@ -57,7 +57,7 @@ class Office:
     def rate(self, opinion, before=None):
         """Save a rating, or change the rating `before` to a new one. Return the latest rectification that follows from
         it."""
-        self.within(self.citizen, lambda tx: after_rating.follow(tx, opinion, before))
+        self.within(self.citizen, lambda tx: rating_side_effects.follow(tx, opinion, before))
         return self.within(self.citizen, lambda tx: store.find_of_opinion(tx.session, opinion.id))
 
     def act(self, actor, rectification, action, note="A text.", decision=None):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 
 TEXT = {"type": "string", "maxLength": 50}
 TITLE = {"zh-Hans": "联系手机", "zh-Hant": "聯絡手機", "en": "Mobile"}

@@ -8,10 +8,10 @@ import pytest
 from chassis.domain import directory_errors, service_referrals
 from contracts.city import MAX_ENTRIES, empty_directory
 from contracts.errors import InvalidInput
-from contracts.near_miss import Spellings
-from services.cases.city import changes, directory, directory_rules, site_rules
+from contracts.fuzzy_lookup import Spellings
+from services.cases.city import directory, directory_diff, directory_validation, site_settings_validation
+from services.cases.cross_region.city_directory import Places
 from services.cases.cross_region.contacts import contacts_of
-from services.cases.cross_region.office_directory import Places
 
 
 def named(code, name, **fields):
@@ -30,9 +30,9 @@ CITY = empty_directory() | {
 
 
 def checked(before=CITY, **put):
-    entries, errors = directory_rules.cleaned(empty_directory() | put, before)
-    after = changes.applied(before, entries, {})
-    return after, errors + directory_rules.errors_between(before, after, changes.differences(before, after))
+    entries, errors = directory_validation.cleaned(empty_directory() | put, before)
+    after = directory_diff.applied(before, entries, {})
+    return after, errors + directory_validation.errors_between(before, after, directory_diff.differences(before, after))
 
 
 @pytest.mark.parametrize(
@@ -184,7 +184,9 @@ def test_hours_are_the_opening_hours_with_coming_closed_days_and_the_free_text()
     ],
 )
 def test_site_settings_are_accepted_as_people_write_them(field, typed, stored):
-    assert site_rules.cleaned({field: typed, "phone": "", "links": [{"name": {}, "url": ""}]}) == {field: stored}
+    assert site_settings_validation.cleaned({field: typed, "phone": "", "links": [{"name": {}, "url": ""}]}) == {
+        field: stored
+    }
 
 
 def test_all_faults_of_the_site_settings_come_at_once():
@@ -197,8 +199,8 @@ def test_all_faults_of_the_site_settings_come_at_once():
         "links": [{"name": {"zh-Hans": "找错"}, "url": "javascript:alert(1)"}, {"url": "https://example.org"}],
     }
     with pytest.raises(InvalidInput) as refused:
-        site_rules.cleaned(site)
+        site_settings_validation.cleaned(site)
     faults = {each["pointer"]: each for each in refused.value.faults}
     assert faults.keys() == {f"/{name}" for name in site if name != "links"} | {"/links/0/url", "/links/1/name"}
     assert all(each["rule"] in directory_errors.MESSAGES for each in faults.values())
-    assert site_rules.cleaned({"colour": faults["/colour"]["value"]["nearest"]})
+    assert site_settings_validation.cleaned({"colour": faults["/colour"]["value"]["nearest"]})

@@ -2,12 +2,12 @@
 
 import pytest
 
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.listing import Filter, list_items
-from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.code_labels import get_names
+from services.cases.cross_region.city_directory import Places
 from services.cases.cross_region.issuing_authority import name_on_results
-from services.cases.cross_region.office_directory import Places
 from tests.support.cases.places import read_places
 
 

@@ -10,7 +10,7 @@ from contracts.errors import NotFiledHere
 from services.cases import code_labels, commands
 from services.cases.application_payload import Application
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region import contacts, domain, office_directory
+from services.cases.cross_region import city_directory, contacts, domain
 from services.cases.workflow.actions import act, allowed_actions
 from services.cases.workflow.case import Case
 from tests.support.cases.places import read_places
@@ -162,7 +162,7 @@ def test_invalid_directory_file_is_rejected(tmp_path, text):
     ],
 )
 def test_region_has_its_current_name(region, name):
-    assert office_directory.Places().name_of(region)["zh-Hans"] == name
+    assert city_directory.Places().name_of(region)["zh-Hans"] == name
 
 
 def test_a_department_is_reached_by_its_own_number_or_by_that_of_the_nearest_hall():
@@ -197,4 +197,4 @@ def test_a_department_chooses_from_its_own_regions_and_their_halls():
     assert code_labels.list_places(DIRECTORY, "civil-affairs", "500103")["regions"].keys() == {"500103"}
     # staff of a department without an office in the list may work everywhere
     assert set(code_labels.list_places(DIRECTORY, "another")["halls"]) == set(DIRECTORY.halls)
-    assert code_labels.list_places(office_directory.Places(), "another") == {"regions": {}, "halls": {}}
+    assert code_labels.list_places(city_directory.Places(), "another") == {"regions": {}, "halls": {}}

@@ -7,7 +7,7 @@ import pytest
 
 from contracts.errors import InvalidInput
 from services.cases.attachments.domain import declarable
-from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.declarations import domain
 

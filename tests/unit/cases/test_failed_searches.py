@@ -8,9 +8,9 @@ from typing import Any, cast
 
 import pytest
 
+from services.cases.catalogue.in_memory import Filter
 from services.cases.catalogue.listing import list_items
-from services.cases.catalogue.model import Filter
-from services.cases.cross_region.office_directory import Places
+from services.cases.cross_region.city_directory import Places
 from services.cases.failed_searches import buffer
 from services.cases.service import CasesService
 from tests.support.cases.transactions import SHIPPED

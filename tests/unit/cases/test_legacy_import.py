@@ -12,16 +12,16 @@ from hypothesis import strategies as st
 from chassis.domain.working_days import WEEKDAYS, day_of
 from chassis.util.spreadsheets.footers import FOOTER
 from chassis.util.spreadsheets.table_reader import tables
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.legacy_import import attachment_folders, column_mapping, export_reader
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
 from services.cases.legacy_import.conversion import convert
+from services.cases.legacy_import.export_layouts import TABLES as COLUMNS
 from services.cases.legacy_import.export_reader import read
 from services.cases.legacy_import.form_answers import answers_of
 from services.cases.legacy_import.item_matching import ItemMatcher
 from services.cases.legacy_import.open_case_selection import find_running
 from services.cases.legacy_import.status_mapping import NEGATED, state
-from services.cases.legacy_import.tables import TABLES as COLUMNS
 from services.cases.legacy_import.value_parsers import moment
 from services.cases.workflow.deadlines import OVERDUE, RULES
 from tests.support.cases.transactions import SHIPPED

@@ -9,7 +9,7 @@ import yaml
 
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import ACCOUNT, CASE, CERTIFICATE, Known, is_about, of_account, of_answers
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.prefilling.form_fill import fill
 

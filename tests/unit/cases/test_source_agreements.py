@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from contracts.evidence import ANSWER_SCOPE
 from services.cases.evidence import source_answers
-from services.cases.sources.agreements import (
+from services.cases.evidence_sources.agreements import (
     Agreement,
     Known,
     Terms,

@@ -24,7 +24,7 @@ CHINESE = ("zh-Hans", "zh-Hant")
 TRANSLATED_SOURCES = [
     *find_files("onehall/local", "*.py"),
     ROOT / "cli/common/output.py",
-    ROOT / "cli/commands/catalogue_opening.py",
+    ROOT / "cli/commands/catalogue/open_and_close.py",
 ]
 
 

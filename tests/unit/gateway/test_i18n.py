@@ -32,7 +32,7 @@ from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from services.cases.evidence.unusable_consents import REASONS
-from services.cases.overview import domain as overview
+from services.cases.my_cases import domain as overview
 from services.cases.reports.findings import domain as findings
 from services.cases.results import domain as results
 from services.cases.workflow.states import (

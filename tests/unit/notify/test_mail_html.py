@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.domain.city_copy import COPY
+from chassis.domain.city_replica import COPY
 from services.notify.account_rendering import render_code, render_security_mail, render_taken
 from services.notify.channels.base import Message
 from services.notify.channels.mail_html import render_html

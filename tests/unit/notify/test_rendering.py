@@ -8,7 +8,7 @@ from datetime import date
 
 import pytest
 
-from chassis.domain.city_copy import COPY
+from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from contracts import security
 from contracts.events import EVENTS

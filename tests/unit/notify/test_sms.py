@@ -12,7 +12,7 @@ from services.notify.channels.base import Deferred, Message, NotSent, Refused, T
 from services.notify.channels.tencent import Tencent
 from services.notify.channels.tencent_signature import authorization
 from services.notify.rendering import Text
-from services.notify.sender.channels import warn_of_missing_sms
+from services.notify.sender.provider_factory import warn_of_missing_sms
 from services.notify.sender.settings import SenderSettings
 
 NEEDED = {

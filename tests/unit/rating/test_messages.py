@@ -9,10 +9,10 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE, Ticket
 from services.rating.messages import domain
 from services.rating.messages.domain import Message
 from services.rating.messages.pii_detection import find_identifying
-from services.rating.tickets.domain import MESSAGE, OVERDUE, Ticket
 
 AT = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 OFFICER = Actor("officer", "web", roles=("officer",), department="parks")

@@ -12,9 +12,9 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import CaseFile
 from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
 from gateway.pages.forms.fields import Field
-from gateway.pages.forms.rows import pressed_row
+from gateway.pages.forms.full_form_parser import passed_on
+from gateway.pages.forms.repeating_groups import pressed_row
 from gateway.pages.forms.schema_form import ASKED, FilledForm
-from gateway.pages.forms.whole_form import passed_on
 from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, is_search, next_cell, show
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in

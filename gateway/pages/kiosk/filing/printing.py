@@ -14,7 +14,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.case_responses import CaseFile, CaseView
 from contracts.errors import ActionNotAllowed
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
-from gateway.certificates.texts import qr, script_of
+from gateway.certificates.template_context import qr, script_of
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN

@@ -18,7 +18,7 @@ from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.forms.fields import Choice, Field
-from gateway.pages.forms.rows import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
+from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
 from gateway.web.page import Page, ThisPage, text_in

@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from chassis.util import yaml_files
 from chassis.util.spreadsheets.cells import word
-from services.cases.catalogue.data_import.cell_texts import plain_text
 from services.cases.catalogue.data_import.report import Line, Report
+from services.cases.catalogue.data_import.text_cleanup import plain_text
 
 IGNORE: Final = "ignore"
 _PARTS: Final = ("columns", "values", "always")

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 from chassis.domain.department_codes import department_of
 from chassis.util.spreadsheets.cells import bare_number, word
-from services.cases.catalogue.data_import.cell_texts import fingerprint
-from services.cases.catalogue.data_import.tables import Row
+from services.cases.catalogue.data_import.sheet_reader import Row
+from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.source.compiler import Description, Source
 
 

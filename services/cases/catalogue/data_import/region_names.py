@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from chassis.domain.shipped_lists import national_regions
+from chassis.domain.builtin_option_lists import national_regions
 from chassis.util.spreadsheets.cells import word
 from contracts.city import Region
 from contracts.regions import is_within

@@ -12,7 +12,7 @@ from typing import Final
 from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
 
-from services.cases.catalogue.search.entries import Entry
+from services.cases.catalogue.search.searchable_texts import Entry
 from services.cases.catalogue.search.tokenizer import is_chinese
 
 SIMILAR: Final = 30.0

@@ -17,13 +17,13 @@ from itertools import filterfalse
 from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified, to_traditional
+from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.search import fuzzy_match, query_coverage
-from services.cases.catalogue.search.entries import Entry, Text
 from services.cases.catalogue.search.intents import acts_in, variants_asked_for
 from services.cases.catalogue.search.pinyin import INSIDE, Alike, match_pinyin
 from services.cases.catalogue.search.query_synonyms import pieces, respelled
+from services.cases.catalogue.search.searchable_texts import Entry, Text
 from services.cases.catalogue.search.tokenizer import fold, fold_code, grams, is_chinese, without_question_words
-from services.cases.catalogue.time_slices import sliced
 
 EXACT, BEGINS, CONTAINS, SOME = 100.0, 80.0, 70.0, 50.0
 ENOUGH: Final = 0.6

@@ -6,8 +6,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.search.entries import Spoken
 from services.cases.catalogue.search.fuzzy_match import Titles
+from services.cases.catalogue.search.searchable_texts import Spoken
 from services.cases.catalogue.search.tokenizer import is_chinese, syllables
 
 SPOKEN: Final = 40.0

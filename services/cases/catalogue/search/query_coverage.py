@@ -7,8 +7,8 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.search.entries import KEYWORD
 from services.cases.catalogue.search.query_synonyms import pieces
+from services.cases.catalogue.search.searchable_texts import KEYWORD
 from services.cases.catalogue.search.tokenizer import is_chinese, is_stop_word
 
 ENOUGH: Final = 0.6

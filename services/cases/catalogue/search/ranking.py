@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from itertools import takewhile
 from typing import Final
 
-from services.cases.catalogue.search.entries import Entry
 from services.cases.catalogue.search.index import Found, Index
-from services.cases.catalogue.search.official_names import NAMED, OfficialNames
+from services.cases.catalogue.search.name_match import NAMED, OfficialNames
+from services.cases.catalogue.search.searchable_texts import Entry
 from services.cases.catalogue.search.tokenizer import fold
 
 _CLOSE: Final = 0.4

@@ -11,19 +11,19 @@ import re
 from decimal import Decimal
 from typing import Any, Final
 
-from chassis.domain import department_codes, material_names
-from services.cases.catalogue.model import LANGUAGES
-from services.cases.catalogue.source.joint import with_proposal
-from services.cases.catalogue.source.patches import merge_patch, restore_spelling
-from services.cases.catalogue.source.questions import (
+from chassis.domain import department_codes, document_name_detection
+from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.source.joint_form_compiler import with_proposal
+from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
+from services.cases.catalogue.source.question_compiler import (
     company_questions,
     compile_condition,
     compile_form,
     compile_questions,
     defaults,
 )
-from services.cases.catalogue.source.steps import compile_steps, is_plain
-from services.cases.catalogue.source.texts import in_all_languages, translated, with_all_languages
+from services.cases.catalogue.source.step_compiler import compile_steps, is_plain
+from services.cases.catalogue.source.translations import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
 Source = dict[str, Any]
@@ -164,7 +164,7 @@ def _document(code: str, written: str | dict[str, Any], service: str, papers: di
     if document.keys() & {"only_if", "only_within", "for_each"}:
         document = {"required_then": document["required"]} | document | {"required": False}
     if document["source"] == "applicant":
-        tests = {"is_form": material_names.is_form, "is_own_id": material_names.is_own_id}
+        tests = {"is_form": document_name_detection.is_form, "is_own_id": document_name_detection.is_own_id}
         if "for_each" in document:
             # the 身份证 of a row is somebody else's
             del tests["is_own_id"]

@@ -23,7 +23,7 @@ from services.cases.catalogue.joint_form.renaming import (
     renamed_rule,
 )
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
-from services.cases.catalogue.source.texts import in_all_languages, with_note
+from services.cases.catalogue.source.translations import in_all_languages, with_note
 from services.cases.catalogue.validation.error_messages import item_error
 
 Items = Mapping[str, Description]

@@ -12,11 +12,11 @@ from datetime import datetime
 from typing import Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import change_events, compatibility, imported_guides, store
+from services.cases.catalogue import backward_compatibility, change_events, imported_guide_store, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
-from services.cases.catalogue.source.files import ItemFile
+from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.store import NewVersion, PublishedVersion
 from services.cases.catalogue.validation import item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error
@@ -150,7 +150,7 @@ def plan_edits(session: Session, sources: Iterable[Source]) -> Plan:
     plan = Plan(decide, store.load_published_versions(session))
     if errors := plan.add(by_code, store.load_sources(session, by_code)):
         raise BrokenCatalogue(errors)
-    compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
+    backward_compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
     return plan
 
 
@@ -201,7 +201,7 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
             raise BrokenCatalogue(errors)
         _require_valid_together(session, plan)
     edited = (code for code, reason in plan.skipped.items() if reason == EDITED)
-    imported_guides.save(session, {code: plan.guides[code] for code in edited})
+    imported_guide_store.save(session, {code: plan.guides[code] for code in edited})
     if versions := plan.versions:
         if plan.max_bulletins != 0:
             change_events.emit(session, [each.description for each in versions.values()], current, plan.max_bulletins)
@@ -236,7 +236,7 @@ def _require_valid_together(session: Session, plan: Plan) -> None:
     if not (versions := plan.versions):
         return
     new = [each.description for each in versions.values()]
-    compatibility.require_upgraded(session, new)
+    backward_compatibility.require_upgraded(session, new)
     others = [(code, each.version) for code, each in plan.current.items() if code not in versions]
     # imported guides refer to no other item, so their thousands are loaded only if something seems to be missing
     for candidates in ([each for each in others if plan.current[each[0]].origin != IMPORT], others):

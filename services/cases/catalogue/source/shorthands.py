@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from services.cases.catalogue.source.texts import in_all_languages, with_note
+from services.cases.catalogue.source.translations import in_all_languages, with_note
 
 Questions = dict[str, dict[str, Any]]
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 import yaml
 
 from chassis.util import yaml_files
-from services.cases.catalogue.source.files import ItemFile
+from services.cases.catalogue.source.file_reader import ItemFile
 
 _FOLDER: Final = Path(__file__).parents[1] / "short_templates"
 

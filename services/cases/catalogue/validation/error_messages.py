@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from services.cases.catalogue.errors import ItemError
-from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.in_memory import LANGUAGES
 
 ARROW: Final = " → "
 

@@ -17,7 +17,7 @@ from contracts.questions import Form, decimals, kind_of
 from contracts.questions.question import DECIMALS
 from services.cases import validation
 from services.cases.catalogue.errors import ItemError
-from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.result_fields import (
     AT_MOST,
     NUMBER,
@@ -35,7 +35,7 @@ from services.cases.catalogue.validation import (
     steps,
 )
 from services.cases.catalogue.validation.error_messages import localize
-from services.cases.catalogue.validation.memoized import check_form_schema, memoized_validator
+from services.cases.catalogue.validation.memoized_validator import check_form_schema, memoized_validator
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
 LocalizedText = dict[str, str]

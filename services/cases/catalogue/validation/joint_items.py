@@ -10,7 +10,7 @@ from typing import Any, Final
 from contracts.errors import InvalidInput
 from contracts.questions import Condition, Form, decimals
 from contracts.typed_forms import asks_for_phone
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_form import documents
 from services.cases.catalogue.joint_form.renaming import renamed_field
@@ -144,8 +144,8 @@ def _is_answered(joint: Description, part: Part, name: str) -> bool:
 def _other_kind(part: Part, name: str, joint: Description, item: Description) -> str | None:
     """Return the broken rule if a part gets the number of an identity document without the kind of that document."""
     asked, answer = item["form"]["properties"][name], joint["form"]["properties"][part.fields[name]]
-    kind = part.fields.get(asked.get(answer_rules.DOCUMENT, ""))
-    return answer_rules.DOCUMENT if answer.get(answer_rules.DOCUMENT) != kind else None
+    kind = part.fields.get(asked.get(answer_validation.DOCUMENT, ""))
+    return answer_validation.DOCUMENT if answer.get(answer_validation.DOCUMENT) != kind else None
 
 
 def _looser(answer: Description, asked: Description) -> str | None:

@@ -8,9 +8,9 @@ from typing import Any, Final, get_args
 
 from contracts import typed
 from contracts.identity_documents import ID_NUMBER, KINDS
-from contracts.questions import Condition, Form, Kind, Question, decimals, situations
+from contracts.questions import Condition, Form, Kind, Question, conditional_documents, decimals
 from contracts.questions.question import DECIMALS, questions_of
-from services.cases.answer_rules import DOCUMENT, NOT_AFTER, TODAY
+from services.cases.answer_validation import DOCUMENT, NOT_AFTER, TODAY
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 
@@ -168,7 +168,7 @@ def _errors_of_operands(json_path: str, question: Question, readable: Form) -> E
 
 def errors_of_references(description: Mapping[str, Any]) -> Errors:
     """Yield an error wherever an item names a question that it lacks, or one of the wrong kind."""
-    form = situations.form_of(description)
+    form = conditional_documents.form_of(description)
     for json_path, names, kinds in _references(description):
         for name in names:
             if (question := form.questions.get(name)) is None:

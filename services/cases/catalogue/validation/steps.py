@@ -9,7 +9,7 @@ from jsonschema import SchemaError
 
 from contracts.questions import Form
 from services.cases import validation
-from services.cases.catalogue.model import LANGUAGES
+from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.validation import error_messages, question_rules
 from services.cases.workflow.procedure import Procedure
 

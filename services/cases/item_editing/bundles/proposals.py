@@ -9,10 +9,10 @@ from dataclasses import asdict
 from contracts.questions import Form
 from contracts.responses.item_editing import Source
 from services.cases.catalogue.source import joint_proposal
-from services.cases.catalogue.source.checks import can_compile
 from services.cases.catalogue.source.compiler import Description, split_by_region
+from services.cases.catalogue.source.file_validation import can_compile
 from services.cases.catalogue.validation import joint_items
-from services.cases.item_editing import problems, store
+from services.cases.item_editing import store, validation_errors
 from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 
@@ -57,7 +57,7 @@ def load_published(tx: Transaction, codes: Iterable[str]) -> dict[str, Descripti
 
 
 def _compiled(draft: Draft) -> dict[str, Description]:
-    report = problems.check(draft.source)
+    report = validation_errors.check(draft.source)
     return {} if report.errors else {each["code"]: each for each in report.descriptions}
 
 

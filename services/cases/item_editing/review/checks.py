@@ -6,17 +6,17 @@ import hashlib
 from collections.abc import Iterator, Sequence
 
 from contracts.responses.item_editing import Problem
-from services.cases.catalogue import compatibility
+from services.cases.catalogue import backward_compatibility
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.item_editing import queries
-from services.cases.item_editing.problems import as_problems, problems_across
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.store import Draft, as_json
+from services.cases.item_editing.validation_errors import as_problems, problems_across
 from services.cases.transaction import Transaction
 
 
@@ -53,7 +53,7 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
             errors.append(item_error(draft.code, "", "edit-outdated"))
     if errors:
         return None, as_problems(sources[0], errors)
-    warnings = as_problems(sources[0], compatibility.array_warnings(tx.session, new, tx.now))
+    warnings = as_problems(sources[0], backward_compatibility.array_warnings(tx.session, new, tx.now))
     return plan, [*problems, *(each | {"is_warning": True} for each in warnings)]
 
 

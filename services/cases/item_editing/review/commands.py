@@ -11,7 +11,7 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Final
 
-from chassis.db import change_log, finished_releases, job_scheduler
+from chassis.db import change_log, feature_gates, job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from contracts import typed
@@ -19,12 +19,12 @@ from contracts.errors import InvalidInput, NotPermitted, TextChanged
 from contracts.events import ItemReviewEnded
 from contracts.responses.item_editing import Problem, Status
 from contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
-from services.cases.catalogue import imported_guides
+from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing import queries
 from services.cases.item_editing import store as drafts
-from services.cases.item_editing.review import checks, together
+from services.cases.item_editing.review import bundle_reviews, checks
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.queries import list_actions, require_readable
 from services.cases.item_editing.store import Draft
@@ -56,9 +56,9 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
         case "return":
             send_back(tx, draft, reason)
         case _:
-            for each in together.origins(tx, draft):
+            for each in bundle_reviews.origins(tx, draft):
                 drafts.set_status(tx.session, each.code, "draft")
-                together.update_bundles(tx, each)
+                bundle_reviews.update_bundles(tx, each)
     stored = drafts.load(tx.session, code)
     return stored.status if stored else "unchanged"
 
@@ -66,9 +66,9 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
 def send_back(tx: Transaction, draft: Draft, reason: str) -> None:
     if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
         raise InvalidInput([field_error("/reason", "required", True)])
-    for each in together.origins(tx, draft):
+    for each in bundle_reviews.origins(tx, draft):
         _end(tx, each, "returned", reason=cleaned)
-        together.update_bundles(tx, each)
+        bundle_reviews.update_bundles(tx, each)
 
 
 def publish_if_ready(tx: Transaction, code: str) -> None:
@@ -78,15 +78,15 @@ def publish_if_ready(tx: Transaction, code: str) -> None:
     draft = drafts.load(tx.session, code)
     if draft is None or draft.status != "approved":
         return
-    for each in together.companions(tx, draft):
+    for each in bundle_reviews.companions(tx, draft):
         drafts.lock(tx.session, each.code)
-    group = [draft, *together.companions(tx, draft)]
+    group = [draft, *bundle_reviews.companions(tx, draft)]
     plan, problems = checks.check(tx, group)
     if plan is None:
         for each in (each for each in group if each.status == "approved"):
             _end(tx, each, "failed", problems=problems)
         for each in group:
-            together.update_bundles(tx, each)
+            bundle_reviews.update_bundles(tx, each)
     elif all(_is_ready(tx, each) for each in group):
         publishing.apply(tx.session, plan, tx.now)
         for each in group:
@@ -98,19 +98,21 @@ def publish_if_ready(tx: Transaction, code: str) -> None:
 
 
 def mark_guide_seen(tx: Transaction, code: str, digest: str) -> None:
-    imported_guides.mark_seen(tx.session, queries.require_own(tx, code).code, require_text(digest, "/digest", 32) or "")
+    imported_guide_store.mark_seen(
+        tx.session, queries.require_own(tx, code).code, require_text(digest, "/digest", 32) or ""
+    )
 
 
 def _submit(tx: Transaction, draft: Draft, day: str) -> None:
-    draft = together.refreshed(tx, draft)
+    draft = bundle_reviews.refreshed(tx, draft)
     with tx.session.begin_nested() as proposals:
         drafts.set_status(tx.session, draft.code, "submitted")
-        together.update_bundles(tx, draft)
-        plan, problems = checks.check(tx, [draft, *together.companions(tx, draft)])
+        bundle_reviews.update_bundles(tx, draft)
+        plan, problems = checks.check(tx, [draft, *bundle_reviews.companions(tx, draft)])
         if plan is None:
             proposals.rollback()
     review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
-    review = replace(review, awaited=together.list_to_agree(tx, draft))
+    review = replace(review, awaited=bundle_reviews.list_to_agree(tx, draft))
     drafts.set_status(tx.session, draft.code, "submitted" if plan else "draft", asdict(review))
 
 
@@ -128,7 +130,7 @@ def _approve(tx: Transaction, draft: Draft, day: str) -> None:
 
 def _is_ready(tx: Transaction, draft: Draft) -> bool:
     is_due = Review.of(draft).publish_on <= day_of(tx.now).isoformat()
-    return draft.status == "approved" and is_due and not together.awaited(tx, draft)
+    return draft.status == "approved" and is_due and not bundle_reviews.awaited(tx, draft)
 
 
 def _end(tx: Transaction, draft: Draft, outcome: str, *, reason: str = "", problems: Sequence[Problem] = ()) -> None:
@@ -138,7 +140,7 @@ def _end(tx: Transaction, draft: Draft, outcome: str, *, reason: str = "", probl
 
 
 def _notify(tx: Transaction, draft: Draft, review: Review, outcome: str) -> None:
-    if finished_releases.is_finished(tx.session, _RELEASE):
+    if feature_gates.is_finished(tx.session, _RELEASE):
         for account in dict.fromkeys([*draft.authors, review.submitted_by, review.approved_by]):
             if account and account != tx.actor.subject:
                 event = ItemReviewEnded(str(uuid.uuid4()), account, draft.code, outcome)
@@ -152,7 +154,7 @@ def _require_day(tx: Transaction, written: str) -> str:
     day, today = date.fromisoformat(typed.day(written) or "0001-01-01"), day_of(tx.now)
     if not 0 <= (day - today).days <= MAX_DAYS_AHEAD:
         raise InvalidInput([field_error("/day", "range", MAX_DAYS_AHEAD)])
-    if day > today and not finished_releases.is_finished(tx.session, _RELEASE):
+    if day > today and not feature_gates.is_finished(tx.session, _RELEASE):
         # nobody could be notified if it failed on its day
         raise InvalidInput([field_error("/day", "upgrade", _RELEASE)])
     return day.isoformat() if day > today else ""

@@ -14,9 +14,9 @@ from contracts.regions import is_competent
 from contracts.responses.item_review import Impact
 from services.cases import validation
 from services.cases.attachments.store import document_in
-from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.time_slices import sliced
-from services.cases.conditions.domain import condition_fields, unmet_conditions
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.eligibility.domain import condition_fields, unmet_conditions
 from services.cases.transaction import Transaction
 from services.cases.workflow.states import OPEN
 

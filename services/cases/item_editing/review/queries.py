@@ -8,19 +8,19 @@ from typing import Any
 from contracts.errors import NotFound, NotPermitted
 from contracts.responses.item_editing import Problem
 from contracts.responses.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
-from services.cases.catalogue import imported_guides
+from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.publishing import plan_edits
 from services.cases.item_editing import access, queries
-from services.cases.item_editing.problems import as_problems
-from services.cases.item_editing.review import together
+from services.cases.item_editing.review import bundle_reviews
 from services.cases.item_editing.review.checks import has_errors
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.impact import impact_of
 from services.cases.item_editing.store import Draft, as_json
+from services.cases.item_editing.validation_errors import as_problems
 from services.cases.transaction import Transaction
 
 
@@ -56,9 +56,9 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
     after, errors = _compile(tx, draft) if is_changed and not has_errors(view["problems"]) else ({}, [])
     is_outdated = published is not None and as_json(published.source) != as_json(draft.base)
     begun = {code: tx.item(code, version) for code, version in draft.base_versions.items()}
-    companions = together.companions(tx, draft) if is_changed else []
+    companions = bundle_reviews.companions(tx, draft) if is_changed else []
     awaited = [each.department for each in companions if each.status != "approved"]
-    awaited += [code for each in (draft, *companions) if is_changed for code in together.awaited(tx, each)]
+    awaited += [code for each in (draft, *companions) if is_changed for code in bundle_reviews.awaited(tx, each)]
     return {
         "draft": view,
         "name": draft.source.get("name", draft.code),
@@ -102,7 +102,7 @@ def _comparisons(before: Mapping[str, ServiceItem], after: Mapping[str, ServiceI
 
 
 def _changed_guide(tx: Transaction, code: str) -> ChangedGuide | None:
-    if (found := imported_guides.load_changed(tx.session, code)) is None:
+    if (found := imported_guide_store.load_changed(tx.session, code)) is None:
         return None
     before, after = (compile_item(each, code, online=False) for each in (found.seen, found.newest))
     return {"before": before, "after": after, "digest": found.digest}

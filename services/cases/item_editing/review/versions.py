@@ -13,8 +13,8 @@ from contracts.responses.item_review import ItemVersion, ItemVersions
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue import withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.source.lifting import lift
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.source.decompiler import lift
 from services.cases.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import commands, queries
 from services.cases.item_editing import store as drafts

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from chassis.domain.small_count_suppression import AT_MOST, Share, Suppression
 from contracts.identity_documents import KINDS
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.reports.fairness.domain import AGES, DAYS, SHARES, Sums, sum_of
 
 SUPPRESSION: Final = Suppression(5)

@@ -20,7 +20,7 @@ from contracts.events import (
     CaseStepFinished,
     CaseSubmitted,
 )
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.reports.findings import store
 from services.cases.reports.findings.documents import REQUEST_EVENTS, File, requested_documents
 from services.cases.reports.findings.domain import COUNTER, DOCUMENT, FILED, SLOW

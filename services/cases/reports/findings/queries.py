@@ -10,9 +10,9 @@ from chassis.messaging.event_history import after
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from contracts.regions import significant
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.failed_searches import queries as searches
-from services.cases.halls.figures import long_waits
+from services.cases.hall_queue.statistics import long_waits
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
 from services.cases.reports.statistics.calculations import percentile

@@ -10,7 +10,7 @@ from chassis.domain.working_days import day_of
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import significant
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.reports.fairness import store as fairness
 from services.cases.reports.fairness.comparison import compare
 from services.cases.reports.statistics import evidence, store

@@ -3,15 +3,15 @@
 import pytest
 from sqlalchemy import text
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.filters import EventFilter, matches
 from services.cases import queries
 from services.cases.applicant_questions import commands
+from services.cases.case_system_officials import commands as officials
 from services.cases.casework import assignable_officers
-from services.cases.officials import commands as officials
-from services.cases.overview.at_counter import get_counter
-from services.cases.overview.queries import list_by_state
+from services.cases.my_cases.at_counter import get_counter
+from services.cases.my_cases.queries import list_by_state
 from tests.support.cases.served_case import Office
 from tests.support.factories.sample_files import PDF, picture
 
@@ -47,7 +47,7 @@ class AskingOffice(Office):
 @pytest.fixture
 def office(cases_database):
     with cases_database.transaction() as session:
-        finished_releases.add(session, "0.5.0")
+        feature_gates.add(session, "0.5.0")
     return AskingOffice(cases_database)
 
 

@@ -13,10 +13,10 @@ from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitt
 from services.cases import commands
 from services.cases.application_payload import Application
 from services.cases.casework import applicant_step_reminders, deadline_timers
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.lists import worklist
-from services.cases.overview import at_counter
-from services.cases.overview import queries as overview
+from services.cases.my_cases import at_counter
+from services.cases.my_cases import queries as overview
 from services.cases.progress import queries as progress
 from tests.support.cases.appointments import Visited
 from tests.support.cases.second_officer import NOW, PERMIT

@@ -12,14 +12,14 @@ from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
 from services.cases.application_payload import Application
+from services.cases.case_system_officials import commands as officials
 from services.cases.case_systems import commands as systems
 from services.cases.case_systems.queries import get_systems
 from services.cases.catalogue import cache, store
-from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import bulk_assignment, worklist
 from services.cases.lists import queries as lists
-from services.cases.officials import commands as officials
 from services.cases.progress import queries as progress
 from tests.support.cases.transactions import opened, transaction
 from tests.support.checks.sql_counter import counting

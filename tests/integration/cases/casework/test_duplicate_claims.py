@@ -14,7 +14,7 @@ from contracts.errors import NotPermitted
 from services.cases import commands, queries
 from services.cases import store as cases
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.existing_applications import list_existing
@@ -26,8 +26,8 @@ from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_parts
 from services.cases.joint_parts.domain import JointCase
 from services.cases.joint_parts.store import PendingPart
-from services.cases.overview import at_counter
-from services.cases.overview.queries import get_overview
+from services.cases.my_cases import at_counter
+from services.cases.my_cases.queries import get_overview
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS, KEY

@@ -27,10 +27,10 @@ from contracts.errors import (
 )
 from services.cases import commands, queries
 from services.cases.application_payload import Application
+from services.cases.case_system_officials import commands as officials
 from services.cases.casework import assignable_officers, deadline_timers
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.lists import worklist
-from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
 from services.cases.workflow import roles
 from tests.support.cases.transactions import SHIPPED, opened

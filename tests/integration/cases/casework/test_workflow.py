@@ -17,7 +17,7 @@ from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, store
 from services.cases.casework import assignable_officers, deadline_timers, notes
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.progress import queries as progress
 from services.cases.workflow import states

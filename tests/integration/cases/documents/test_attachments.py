@@ -31,7 +31,7 @@ from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases import encryption
 from services.cases.attachments import begin_upload, commands, domain
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.evidence import applicant_decisions, consent

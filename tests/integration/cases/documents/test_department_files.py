@@ -12,8 +12,8 @@ from contracts.actors import WORK_SCOPE, Actor
 from services.cases import commands as case_commands
 from services.cases import store
 from services.cases.attachments import begin_upload, commands
+from services.cases.case_system_officials.commands import hand_in_for_official
 from services.cases.casework import assignable_officers
-from services.cases.officials.commands import hand_in_for_official
 from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer

@@ -17,7 +17,7 @@ from services.cases.application_payload import Application
 from services.cases.attachments import blank_forms
 from services.cases.attachments.commands import forget_attachments, take_unwanted
 from services.cases.catalogue import cache
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.documents.outstanding_requests import list_lacking
 from services.cases.drafts.commands import begin_draft, save_draft

@@ -14,7 +14,7 @@ from contracts.errors import NotFound
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.evidence import consent, fetchable_documents, queries, store
 from services.cases.evidence.requests_without_agreement import release_uncovered
 from services.cases.joint_parts import store as joint_cases

@@ -23,12 +23,12 @@ from services.cases import store as case_store
 from services.cases.application_payload import Application
 from services.cases.evidence import applicant_decisions, fetchable_documents, queries
 from services.cases.evidence.requests_without_agreement import release_uncovered
+from services.cases.evidence_sources import agreement_commands, store
+from services.cases.evidence_sources import commands as sources
+from services.cases.evidence_sources.tables import registry_questions
 from services.cases.registries import commands
 from services.cases.registries.adapter import Result
 from services.cases.registries.commands import LEASE, MAX_EACH
-from services.cases.sources import agreement_commands, store
-from services.cases.sources import commands as sources
-from services.cases.sources.tables import registry_questions
 from services.cases.views import entry_view
 from tests.support.cases.registries import (
     CATALOGUE,

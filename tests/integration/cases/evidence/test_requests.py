@@ -16,7 +16,7 @@ from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInpu
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries, store
 from services.cases.evidence.source_requests_and_history import LIMIT

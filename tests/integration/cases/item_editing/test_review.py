@@ -11,7 +11,7 @@ from html import unescape
 import pytest
 from sqlalchemy import text
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from contracts.actors import Actor
@@ -164,7 +164,7 @@ def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch)
     for day in ("soon", in_days(-1), in_days(400)):
         assert "一年以内" in parks.page("otto", status=422, do="approve", publish_on=day)
     with monkeypatch.context() as patch:
-        patch.setattr(finished_releases, "is_finished", lambda *_: False)
+        patch.setattr(feature_gates, "is_finished", lambda *_: False)
         assert "升级完成后" in parks.page("otto", status=422, do="approve", publish_on=in_days(2))
     assert "请写明" in parks.page("otto", status=422, do="return", reason=" ")
     parks.page("otto", do="return", reason="两天办不完")

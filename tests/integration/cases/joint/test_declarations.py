@@ -12,7 +12,7 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases import personal_data_export
 from services.cases.application_payload import Application
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification

@@ -23,13 +23,13 @@ from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.evidence import fetchable_documents
 from services.cases.evidence.requests_without_agreement import release_uncovered
+from services.cases.evidence_sources import agreement_commands
+from services.cases.evidence_sources.agreements import Terms
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import queries as joint_queries
 from services.cases.lists import queries as lists
 from services.cases.results.commands import revoke_result
-from services.cases.sources import agreement_commands
-from services.cases.sources.agreements import Terms
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until

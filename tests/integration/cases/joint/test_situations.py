@@ -8,8 +8,8 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound
 from services.cases import store as case_store
 from services.cases.attachments.queries import get_attachment
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_form.documents import own_code
-from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.documents.outstanding_requests import list_lacking
 from services.cases.documents.queries import list_documents
 from services.cases.drafts.commands import save_draft

@@ -21,7 +21,7 @@ from services.cases import store as case_store
 from services.cases.application_payload import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
-from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.lists import export
 from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals

@@ -14,7 +14,7 @@ from services.cases.attachments import commands as attachments
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.lists import worklist
-from services.cases.overview import at_counter
+from services.cases.my_cases import at_counter
 from services.cases.results import commands as result_commands
 from services.cases.results import photos
 from services.cases.results import queries as results

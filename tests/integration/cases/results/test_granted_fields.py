@@ -17,13 +17,13 @@ from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.application_payload import Application
+from services.cases.case_system_officials import commands as officials
 from services.cases.casework import assignable_officers, notes
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.drafts import renewal
 from services.cases.encryption import ciphers_of
 from services.cases.lists import person_search
 from services.cases.lists import queries as lists
-from services.cases.officials import commands as officials
 from services.cases.results import backfill, granted_fields, number_blind_index, numbering, queries, uniqueness
 from services.cases.results import commands as downloads
 from services.cases.results.rate_limits import ResultKeys

@@ -22,9 +22,9 @@ from services.cases.evidence import form_comparison
 from services.cases.evidence import store as evidence
 from services.cases.evidence.domain import Content, Evidence
 from services.cases.evidence_comparison import FieldComparison, Outcome
+from services.cases.evidence_sources import store as registries
+from services.cases.evidence_sources.domain import ClaimedQuestion, Registry
 from services.cases.results import store as results
-from services.cases.sources import store as registries
-from services.cases.sources.domain import ClaimedQuestion, Registry
 from services.cases.step_records import store as step_records
 from services.identity.access_disputes import domain as access_disputes
 from services.identity.access_disputes import store as reports

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import finished_releases
+from chassis.db import feature_gates
 from chassis.domain.working_days import day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import (
@@ -22,7 +22,7 @@ from onehall.local.fakes import population_registry as fake
 from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from services.identity.companies import members
 from services.identity.notices.population_registry_lookup import check_person
-from services.identity.persons import company_checks
+from services.identity.persons import company_registry_checks
 from services.identity.persons.company_registry_client import company_registry
 from services.identity.persons.encrypted_registry_requests import RegistryAccess
 from tests.support.factories.companies import new_credit_code
@@ -55,20 +55,20 @@ def enter(register, code, person):
 
 def ask(register, code, person):
     call = person.driver.as_call(person.actor)
-    first = company_checks.claim(call, register.access, code, {})
+    first = company_registry_checks.claim(call, register.access, code, {})
     return first | check_person(call, first["question"])
 
 
 def claim(register, code, person, round_trip=None):
     round_trip = round_trip or ask(register, code, person)
-    person.id = company_checks.claim(person.driver.as_call(person.actor), register.access, code, round_trip)[
+    person.id = company_registry_checks.claim(person.driver.as_call(person.actor), register.access, code, round_trip)[
         "membership"
     ]
 
 
 def pass_night(driver, register, days=0):
     driver.now = end_of(day_of(driver.now)) + timedelta(days=days, hours=1)
-    while company_checks.check_nightly(driver.as_call(SYSTEM), company_registry(register.access)):
+    while company_registry_checks.check_nightly(driver.as_call(SYSTEM), company_registry(register.access)):
         pass
 
 
@@ -191,5 +191,5 @@ def test_there_is_no_company_until_the_upgrade_is_finished(driver, register, cod
             claim(register, code, person)
     finally:
         with driver.database.transaction() as session:
-            finished_releases.add(session, VERSION)
+            feature_gates.add(session, VERSION)
     assert confirm(person, code)

@@ -17,7 +17,7 @@ from services.identity.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Partic
 from services.identity.identifiers.store import Address
 from services.identity.identifiers.tables import identifiers
 from services.identity.identifiers.vault import Vault
-from services.identity.persons import commands
+from services.identity.persons import key_rotation
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import COOKIE_KEY, mail_of, race
 from tests.support.servers.old_schemas import new_database
@@ -111,26 +111,26 @@ def test_identifiers_stay_usable_during_key_rotation(driver):
     for vault in (first, second):
         assert found(driver, PHONE, during_rotation.phone, vault) == account.subject
         assert all(decrypted(driver, each, vault) == known[each.subject] for each in before)
-    reencrypted, undecryptable = commands.reencrypt(driver.database, second)
+    reencrypted, undecryptable = key_rotation.reencrypt(driver.database, second)
     assert reencrypted >= 3 * len(before) + 3
     assert undecryptable == 0
     only_new = Vault(NEW_KEY)
     assert all(decrypted(driver, each, only_new) == known[each.subject] for each in before)
     assert found(driver, ID_NUMBER, late.id_number, only_new) is not None
-    assert commands.reencrypt(driver.database, second) == (0, 0), "a second run changes nothing"
-    assert commands.reencrypt(driver.database, first)[0] >= reencrypted, "the change of the key can be undone"
+    assert key_rotation.reencrypt(driver.database, second) == (0, 0), "a second run changes nothing"
+    assert key_rotation.reencrypt(driver.database, first)[0] >= reencrypted, "the change of the key can be undone"
     assert decrypted(driver, before[0]) == known[before[0].subject]
 
 
 @pytest.mark.slow
 def test_reencryption_runs_in_batches_and_skips_what_it_cannot_decrypt(driver, monkeypatch, caplog):
-    monkeypatch.setattr(commands, "_BATCH_SIZE", 2)
+    monkeypatch.setattr(key_rotation, "_BATCH_SIZE", 2)
     stranger = given(driver, anybody(), vault=Vault(base64.urlsafe_b64encode(os.urandom(32)).decode()))
     account, particulars = driver.register(), anybody()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, particulars)
     vault = Vault(NEW_KEY, COOKIE_KEY)
-    _, undecryptable = commands.reencrypt(driver.database, vault)
+    _, undecryptable = key_rotation.reencrypt(driver.database, vault)
     assert undecryptable == 3
     assert caplog.text == "", "values that do not open are counted, but not logged one by one"
     with driver.database.transaction() as session:
@@ -142,7 +142,7 @@ def test_reencryption_runs_in_batches_and_skips_what_it_cannot_decrypt(driver, m
     assert left == 0
     assert decrypted(driver, account, Vault(NEW_KEY)) == particulars
     assert decrypted(driver, stranger) == Particulars()
-    commands.reencrypt(driver.database, Vault(COOKIE_KEY, NEW_KEY))
+    key_rotation.reencrypt(driver.database, Vault(COOKIE_KEY, NEW_KEY))
     with driver.database.transaction() as session:
         store.remove(session, stranger.subject)
 

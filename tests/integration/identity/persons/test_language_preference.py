@@ -12,7 +12,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from services.identity import store
 from services.identity.account_recovery import password_reset
 from services.identity.login import two_factor
-from services.identity.persons.language import choose_language
+from services.identity.persons.language_preference import choose_language
 from services.identity.security_notices.commands import notify_change
 from services.identity.security_notices.queries import get_security_notices
 from tests.support.identity.citizens import Citizen

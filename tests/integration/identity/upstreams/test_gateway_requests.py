@@ -20,7 +20,7 @@ from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.identity.login import by_upstream
 from services.identity.login.browser_session import Browser
-from services.identity.persons import registry_use_cases
+from services.identity.persons import population_registry_checks
 from services.identity.rate_limits.domain import SIGN_IN_IP
 from services.identity.settings import IdentitySettings
 from services.identity.upstreams import commands, http_client, request_handler, trial_sign_in
@@ -216,26 +216,26 @@ def settings_with(url: str | None) -> IdentitySettings:
 def test_register_is_queried_by_the_other_process(process, register, signed_in):
     settings, number = settings_with(register.url), new_id_number()
     call = signed_in.as_call()
-    question = registry_use_cases.check_registry(call, settings, number, {})["question"]
+    question = population_registry_checks.check_registry(call, settings, number, {})["question"]
     assert number not in question
     answer = process.ask("check_person", question)["answer"]
     asked = {"question": question, "answer": answer}
     with pytest.raises(NotPermitted):
-        registry_use_cases.check_registry(
+        population_registry_checks.check_registry(
             signed_in.as_call(Actor(signed_in.register().subject, "web")), settings, None, asked
         )
-    assert registry_use_cases.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
+    assert population_registry_checks.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
 
 
 def test_missing_or_forged_register_response_counts_as_unavailable(process, register, signed_in):
     settings, call = settings_with(register.url), signed_in.as_call()
     first, second = (
-        registry_use_cases.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)
+        population_registry_checks.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)
     )
     other = process.ask("check_person", second)["answer"]
     for answer in (None, "", "QUJD", other):
         asked = {"question": first, "answer": answer}
-        assert registry_use_cases.check_registry(call, settings, None, asked)["outcome"] == "unavailable"
+        assert population_registry_checks.check_registry(call, settings, None, asked)["outcome"] == "unavailable"
     with pytest.raises(ServiceUnavailable):
-        registry_use_cases.check_registry(call, settings, None, {"question": "QUJD", "answer": other})
+        population_registry_checks.check_registry(call, settings, None, {"question": "QUJD", "answer": other})
     assert process.ask("check_person", "QUJD") == {"answer": None}

@@ -1,6 +1,6 @@
 """The names and issuers of document kinds."""
 
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.evidence import views
 
 

@@ -10,11 +10,11 @@ import pytest
 
 from cli.common import i18n
 from contracts.city import empty_directory
-from contracts.questions import situations
-from services.cases.catalogue.data_import.cell_texts import fingerprint
+from contracts.questions import conditional_documents
 from services.cases.catalogue.data_import.columns import read_mapping
-from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList, Report
+from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import as_csv, as_workbook, saved
@@ -148,7 +148,7 @@ def test_a_special_situation_becomes_a_question_that_everybody_can_answer(online
     rows = {"材料名称": "申请表"}, {"材料名称": "残疾人证", "情形": "导盲犬"}
     (item,) = compile_source(source_of(*rows) | {"promised_days": 5, "statutory_days": 20}, online=online)
     assert (item_rules.errors_of(item), item["generated"]) == ([], True)
-    form = situations.form_of(item)
+    form = conditional_documents.form_of(item)
     assert {
         label["zh-Hans"]: [
             each.described["name"]["zh-Hans"]

@@ -1,7 +1,7 @@
 """The home page lists services by events in life and by theme, beginning with those that are filed most."""
 
 from services.cases.catalogue.home_page import guide, offered_at
-from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.themes import LIFE_EVENTS, THEMES
 from services.cases.catalogue.yaml_loader import shipped
 

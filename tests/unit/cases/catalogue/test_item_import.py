@@ -16,8 +16,8 @@ from chassis.domain.department_codes import department_of
 from chassis.util.chinese_scripts import to_simplified, to_traditional
 from chassis.util.spreadsheets.table_reader import tables
 from contracts.filters import is_part
-from services.cases.catalogue.data_import import tables as list_tables
-from services.cases.catalogue.data_import.item_lists import ListReader
+from services.cases.catalogue.data_import import sheet_reader as list_tables
+from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList
 from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, imported, rows, saved

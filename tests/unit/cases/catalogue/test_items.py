@@ -6,10 +6,10 @@ import yaml
 
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import Filter
+from services.cases.catalogue.in_memory import Filter
 from services.cases.catalogue.publishing import digest, require_valid
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.yaml_loader import shipped
@@ -125,7 +125,7 @@ def test_dates_must_be_in_order_and_not_in_the_future():
     ):
         days = {"treated_on": treated, "discharged_on": discharged}
         errors = [
-            each for each in item.validator.iter_errors(example | days) if each.validator == answer_rules.NOT_AFTER
+            each for each in item.validator.iter_errors(example | days) if each.validator == answer_validation.NOT_AFTER
         ]
         assert {each.path[0] for each in errors} == late
 

@@ -10,8 +10,8 @@ from services.cases.catalogue.publishing import digest
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.catalogue.source.lifting import lift
-from services.cases.item_editing.problems import problems_across, problems_of
+from services.cases.catalogue.source.decompiler import lift
+from services.cases.item_editing.validation_errors import problems_across, problems_of
 from tests.support.cases.company_item import company_item
 
 SHIPPED = {each["code"]: each for each in yaml_loader.read_shipped()}

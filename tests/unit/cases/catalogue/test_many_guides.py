@@ -5,9 +5,9 @@ import json
 import yaml
 
 from chassis.domain import service_referrals
-from services.cases.catalogue import home_page, time_slices, yaml_loader
+from services.cases.catalogue import cooperative_yield, home_page, yaml_loader
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.interning import InternPool
-from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from tests.support.repository import ROOT
 
@@ -118,8 +118,8 @@ def test_interning_shares_equal_parts_and_changes_nothing():
 def test_building_the_index_lets_other_calls_run(monkeypatch):
     catalogue, pauses = Catalogue(GUIDES), []
     assert catalogue.services
-    monkeypatch.setattr(time_slices, "_SLICE_SECONDS", -1)
-    monkeypatch.setattr(time_slices.time, "sleep", pauses.append)
+    monkeypatch.setattr(cooperative_yield, "_SLICE_SECONDS", -1)
+    monkeypatch.setattr(cooperative_yield.time, "sleep", pauses.append)
     assert catalogue.index
     # once each for the entry, its words and its names
     assert len(pauses) == 3 * len(GUIDES)

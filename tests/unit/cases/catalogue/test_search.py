@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput
 from services.cases.catalogue import listing, yaml_loader
-from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.search import tokenizer
 from tests.support.factories.official_lists import as_csv, imported, rows
 

@@ -8,7 +8,7 @@ import yaml
 
 from chassis.domain.places_file import InvalidPlacesFile
 from services.cases.catalogue import listing, yaml_loader
-from services.cases.catalogue.model import Catalogue, Filter
+from services.cases.catalogue.in_memory import Catalogue, Filter
 from services.cases.catalogue.search import query_synonyms
 from tests.support.cases.places import read_referrals
 from tests.support.gateway.city import make_city, named

@@ -7,7 +7,7 @@ import pytest
 from contracts.questions import Form
 from services.cases import validation
 from services.cases.catalogue.source import templates
-from services.cases.catalogue.source.checks import check_files
+from services.cases.catalogue.source.file_validation import check_files
 from tests.support.repository import ROOT
 
 SOURCE = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/editors/questions.md").read_text(), re.DOTALL)[0]

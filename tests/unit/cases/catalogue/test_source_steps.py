@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.cases.catalogue.source.checks import check_files
+from services.cases.catalogue.source.file_validation import check_files
 from tests.support.cases.step_rules import SOURCE, item_with
 
 

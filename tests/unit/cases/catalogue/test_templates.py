@@ -9,7 +9,7 @@ from chassis.domain.department_codes import department_of
 from contracts.city import empty_directory
 from services.cases.catalogue import directory_checks
 from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.model import LANGUAGES, Catalogue, ServiceItem
+from services.cases.catalogue.in_memory import LANGUAGES, Catalogue, ServiceItem
 from services.cases.catalogue.publishing import require_valid
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.catalogue.yaml_loader import shipped

@@ -4,9 +4,9 @@ import re
 
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source.compiler import compile_source
-from services.cases.catalogue.source.lifting import lift
+from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.validation.error_messages import _SENTENCES
-from services.cases.item_editing.problems import _wording, problems_across, problems_of
+from services.cases.item_editing.validation_errors import _wording, problems_across, problems_of
 
 DOG = {"code": "dog", "name": "养犬登记", "department": "civil-affairs", "region": "511602"}
 DOG |= {"promised_days": 3, "statutory_days": 20}

@@ -6,7 +6,7 @@ from chassis.config.settings import database_url, load
 from gateway.settings import GatewaySettings
 from services.cases.settings import CasesSettings
 from services.notify.channels.approved_sms_templates import by_language
-from services.notify.sender.channels import open_channels
+from services.notify.sender.provider_factory import open_channels
 from services.notify.sender.settings import SenderSettings
 from services.rating.settings import RatingSettings
 

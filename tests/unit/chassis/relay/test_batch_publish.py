@@ -8,7 +8,7 @@ from pika import frame
 from pika.spec import Basic, BasicProperties
 
 from chassis.relay.batch_publish import Connection
-from chassis.relay.outbox_rows import Row
+from chassis.relay.outbox_model import Row
 
 MAX_BODY_BYTES = 100
 

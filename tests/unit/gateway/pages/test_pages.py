@@ -24,7 +24,7 @@ from gateway.i18n import CATALOGUES
 from gateway.input_limits import MAX_COMMENT, MAX_NOTE
 from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
-from gateway.web import unread_badge
+from gateway.web.layout import unread_badge
 from services.cases import validation
 from services.rating import domain
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer, submit
@@ -474,7 +474,7 @@ def test_unread_count_is_cached_in_a_cookie(monkeypatch: pytest.MonkeyPatch) -> 
     rpc.answers["notify.open_inbox"] = EMPTY | {"unread": 1}
     client.get("/inbox")
     assert client.cookies["onehall_unread"].split("-")[-2] == "1", "one is on the next page of the inbox"
-    monkeypatch.setattr("gateway.web.unread_badge.FRESH_SECONDS", 0)
+    monkeypatch.setattr("gateway.web.layout.unread_badge.FRESH_SECONDS", 0)
     client.get("/")
     assert len(rpc.of("notify.get_unread")) == 2, "the number is asked for again after a while"
     rpc.answers["notify.get_unread"] = ServiceUnavailable("notify")

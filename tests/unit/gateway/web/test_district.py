@@ -7,10 +7,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.cases.catalogue import districts, home_page
-from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue import district_selection, home_page
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.office_directory import EVERYWHERE_ONE_REGION as PLACES
+from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION as PLACES
 from services.cases.service import CasesService
 from tests.support.gateway import kiosk
 from tests.support.gateway.channels import at
@@ -47,18 +47,20 @@ def responses(items=SIBLINGS):
     def get_item(code):
         found = catalogue.get(code)
         region = {"region_name": PLACES.name_of(found.region)}
-        return found.description | region | districts.choice_view(catalogue, code, PLACES.name_of)
+        return found.description | region | district_selection.choice_view(catalogue, code, PLACES.name_of)
 
     def get_start(code, *_):
         known = {"answers": {}, "sources": {}}
         return {"item": get_item(code), "drafts": [], "questions": [], "hindrances": [], "known": known}
 
     def get_guide(kwargs=None):
-        return districts.local_guide(catalogue, home_page.guide(catalogue, {}), kwargs["district"] if kwargs else "")
+        return district_selection.local_guide(
+            catalogue, home_page.guide(catalogue, {}), kwargs["district"] if kwargs else ""
+        )
 
     def get_offered_at(channel, kwargs=None):
         offered, district = home_page.offered_at(catalogue, {}, channel), kwargs["district"] if kwargs else ""
-        return offered | {"popular": districts.local_links(catalogue, offered["popular"], district, channel)}
+        return offered | {"popular": district_selection.local_links(catalogue, offered["popular"], district, channel)}
 
     return {f"cases.{each.__name__}": each for each in (list_items, get_item, get_start, get_guide, get_offered_at)}
 
@@ -104,7 +106,7 @@ def test_caches_do_not_mix_districts(url):
     ],
 )
 def test_links_leave_out_what_all_districts_names_begin_with(names, short):
-    assert [each["zh-Hans"] for each in districts.short_names(names.split(), named).values()] == short.split()
+    assert [each["zh-Hans"] for each in district_selection.short_names(names.split(), named).values()] == short.split()
 
 
 def test_a_malformed_district_changes_nothing():

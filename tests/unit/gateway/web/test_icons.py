@@ -6,7 +6,7 @@ import re
 from gateway.pages.account import overview
 from gateway.pages.cases import approval_banner
 from gateway.styles.icons_and_pictures import ICONS, ILLUSTRATIONS, THEME_ICONS
-from gateway.web import navigation
+from gateway.web.layout import navigation
 from gateway.web.templates import TEMPLATES
 
 LOADER = TEMPLATES["en"].loader

@@ -13,7 +13,7 @@ from pydantic import SecretStr
 
 from onehall.local.fakes import wecom
 from onehall.local.fakes.wecom import Colleague
-from services.identity import demo_logins as demo
+from services.identity import demo_external_logins as demo
 from services.identity.upstreams.base import (
     CodeRefused,
     Declined,

@@ -16,7 +16,7 @@ from pydantic import SecretStr
 from contracts.id_numbers import with_check_digit
 from onehall.local.fakes import zheliban
 from onehall.local.fakes.external_logins import Request, Response
-from services.identity import demo_logins as demo
+from services.identity import demo_external_logins as demo
 from services.identity.upstreams.base import (
     CodeRefused,
     NotAMember,

@@ -12,7 +12,7 @@ import pytest
 
 from contracts.city import KINDS, empty_directory
 from contracts.errors import NotPermitted
-from services.cases.city import changes, directory_rules
+from services.cases.city import directory_diff, directory_validation
 from tests.support.gateway.fakes import BASE
 from tests.support.gateway.sessions import signed_in
 
@@ -45,12 +45,14 @@ class Operator:
 
     def _change(self, change: Any, revision: int, in_use: Any, dry_run: bool) -> dict[str, Any]:
         assert revision == self.revision
-        put, errors = directory_rules.cleaned(change["put"], self.directory)
-        after = changes.applied(self.directory, put, change["delete"])
-        errors += directory_rules.errors_between(self.directory, after, changes.differences(self.directory, after))
+        put, errors = directory_validation.cleaned(change["put"], self.directory)
+        after = directory_diff.applied(self.directory, put, change["delete"])
+        errors += directory_validation.errors_between(
+            self.directory, after, directory_diff.differences(self.directory, after)
+        )
         for kind, codes in change["delete"].items():
             errors += [
-                directory_rules.error(kind, c, "code", "used-by-staff") for c in codes if c in in_use.get(kind, ())
+                directory_validation.error(kind, c, "code", "used-by-staff") for c in codes if c in in_use.get(kind, ())
             ]
         if not (errors or dry_run):
             self.directory, self.revision = after, self.revision + 1

@@ -18,12 +18,12 @@ from pypdf import PdfReader
 from chassis.domain import site_colour
 from contracts.city import Site
 from contracts.errors import NotPermitted
-from gateway.branding import drawing
-from gateway.branding.authenticators import named_passkey_options, named_totp_offer
+from gateway.branding import logo_rendering
+from gateway.branding.authenticator_labels import named_passkey_options, named_totp_offer
 from gateway.branding.colours import replacements
 from gateway.i18n import CATALOGUES
 from gateway.web.templates import STATIC
-from services.cases.city import site_rules
+from services.cases.city import site_settings_validation
 from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.results import PRINTED, made
@@ -67,7 +67,7 @@ class Operator:
         self.page = self.gateway.get(HERE).text
 
     def _save(self, site: Site, _: int, pictures: dict[str, str]) -> int:
-        self.site, self.revision = site_rules.cleaned(site), self.revision + 1
+        self.site, self.revision = site_settings_validation.cleaned(site), self.revision + 1
         self.pictures |= pictures
         return self.revision
 
@@ -158,13 +158,13 @@ def test_a_logo_survives_a_mistake_becomes_the_icons_and_can_be_removed() -> Non
 
 def test_icons_show_the_emblem_of_a_wide_logo_and_a_white_logo_gets_a_background() -> None:
     def drawn(task: Any, source: bytes, *arguments: Any) -> Image.Image:
-        clean = drawing.clean_logo(io.BytesIO(source))
+        clean = logo_rendering.clean_logo(io.BytesIO(source))
         return Image.open(io.BytesIO(task(io.BytesIO(clean), "#000080", *arguments))).convert("RGBA")
 
-    icon = drawn(drawing.logo_icon, logo(), 100, True)
+    icon = drawn(logo_rendering.logo_icon, logo(), 100, True)
     assert (icon.getpixel((50, 30)), icon.getpixel((15, 50))) == ((200, 22, 29, 255), (255, 255, 255, 255))
-    assert drawn(drawing.header_logo, logo()).getpixel((0, 0)) == (0, 0, 0, 0)
-    assert drawn(drawing.header_logo, logo("white")).getpixel((0, 0)) == (0, 0, 128, 255)
+    assert drawn(logo_rendering.header_logo, logo()).getpixel((0, 0)) == (0, 0, 0, 0)
+    assert drawn(logo_rendering.header_logo, logo("white")).getpixel((0, 0)) == (0, 0, 128, 255)
 
 
 def test_pages_show_the_settings_as_text_and_not_the_default_name() -> None:

@@ -9,8 +9,8 @@ import pytest
 from contracts.errors import Fault, InvalidInput, NotPermitted, TooManyAttempts
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback import message_form
+from services.rating.feedback_tickets.domain import MAX_TEXT
 from services.rating.messages import domain
-from services.rating.tickets.domain import MAX_TEXT
 from tests.support.gateway.department_messages import FOUND, MESSAGE, OF_PARKS, OFFICERS, SEEN_BY_OFFICER, THREAD
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in

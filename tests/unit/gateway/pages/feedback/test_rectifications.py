@@ -8,7 +8,7 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.input_limits import MAX_TEXT
-from services.rating.tickets import domain
+from services.rating.feedback_tickets import domain
 from tests.support.gateway.fakes import ITEM, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.ratings import FOUND, ROW
 from tests.support.gateway.sessions import signed_in

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from services.cases.documents.views import documents_view, uploads_by_rule
 from tests.support.cases.company_item import company_answers, company_item
 from tests.support.gateway import counter, kiosk
@@ -38,7 +38,7 @@ def test_choice_begins_the_draft(base: str, form: str) -> None:
 
 class ResolvedDraft(FakeDraft):
     def read(self, *_: Any) -> dict[str, Any]:
-        item = situations.resolve(ITEM, self.form)
+        item = conditional_documents.resolve(ITEM, self.form)
         return super().read() | {"item": item, "documents": documents_view(item, [])}
 
 
@@ -59,7 +59,10 @@ def test_clerk_sees_the_documents_of_a_changed_situation_before_filing() -> None
 def test_correction_offers_the_documents_of_its_unsent_answers(base: str) -> None:
     form = company_answers()
     form["holders"][1] = {"id": "p1", "name": "好味公司", "type": "firm", "capital": "10"}
-    item, case = situations.resolve(ITEM, form), CASE | kiosk.OWN | {"form": form, "status": "correction_requested"}
+    item, case = (
+        conditional_documents.resolve(ITEM, form),
+        CASE | kiosk.OWN | {"form": form, "status": "correction_requested"},
+    )
     file = FILE | {"item": item, "case": case, "actions": ["correct"], "documents": documents_view(item, [])}
     answers = {
         "cases.get_case_file": file | {"uploads_by_rule": uploads_by_rule(ITEM["documents"], [])},

@@ -12,7 +12,7 @@ from contracts.questions import Condition
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import static_url
-from services.cases import answer_rules, validation
+from services.cases import answer_validation, validation
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer
 from tests.support.gateway.channels import visiting
@@ -186,7 +186,11 @@ def test_cases_refuses_what_is_not_asked_for(item: Any) -> None:
             example[name] = "2026-01-01" if field.get("format") == "date" else "638000"
             with pytest.raises(InvalidInput) as refused:
                 validation.require_valid(example, item.validator)
-            assert {"pointer": f"/form/{name}", "rule": answer_rules.NOT_ASKED, "value": False} in refused.value.faults
+            assert {
+                "pointer": f"/form/{name}",
+                "rule": answer_validation.NOT_ASKED,
+                "value": False,
+            } in refused.value.faults
             while (pruned := _asked_of(form, example)) != example:
                 example = pruned
             validation.require_valid(example, item.validator)

@@ -8,7 +8,7 @@ import pytest
 from starlette.datastructures import FormData
 
 from contracts.errors import Fault
-from gateway.certificates.texts import answer_in_words
+from gateway.certificates.template_context import answer_in_words
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.approval_fields import granted_in, marker_value
 from gateway.pages.forms.schema_form import FilledForm

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.questions import situations
+from contracts.questions import conditional_documents
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases import staff_view
 from gateway.pages.documents.row_documents import owners_of_documents
@@ -11,7 +11,7 @@ from services.cases.attachments.domain import quota_errors
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item
 from tests.support.gateway.fakes import FILE
 
-ITEM = situations.resolve(company_item(), company_answers())
+ITEM = conditional_documents.resolve(company_item(), company_answers())
 
 
 def test_a_document_is_named_after_its_person_and_never_after_their_number() -> None:

@@ -13,7 +13,7 @@ from chassis.domain.opening_hours import parse
 from chassis.util import clock
 from contracts.errors import ServiceUnavailable
 from services.cases.catalogue import listing
-from services.cases.catalogue.model import Catalogue, Filter
+from services.cases.catalogue.in_memory import Catalogue, Filter
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import ITEM, FakeRpc, make_gateway_client
 

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.pages.home.guide_prose import paragraphs
+from gateway.pages.home.guide_paragraphs import paragraphs
 from gateway.pages.home.procedure_diagram import limit_in_words
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation.item_rules import _ITEM_SCHEMA

@@ -4,13 +4,13 @@ import pytest
 
 from contracts.questions.company import COMPANY_ANSWERS
 from gateway.i18n import CATALOGUES
-from gateway.pages.item_editor import paste
+from gateway.pages.item_editor import paste_parser
 from gateway.pages.item_editor.conditions import OPERATIONS
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
 from services.cases.catalogue.applicant_facts import OF_COMPANY
 from services.cases.catalogue.source.compiler import compile_source
-from services.cases.catalogue.source.questions import defaults
+from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.validation.item_rules import item_schema
 from tests.support.gateway.item_editor import FOOD_QUESTIONS, Drafts
 
@@ -49,7 +49,7 @@ def drafts():
     ],
 )
 def test_a_line_becomes_a_question(line, question):
-    found = paste.question_in(*paste.lines_of(line))
+    found = paste_parser.question_in(*paste_parser.lines_of(line))
     assert found | ({"choices": list(found["choices"].values())} if "choices" in found else {}) == question
 
 

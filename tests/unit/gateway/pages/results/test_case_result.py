@@ -13,7 +13,7 @@ import pytest
 from pypdf import PdfReader
 
 from contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
-from gateway.certificates import pdf, texts
+from gateway.certificates import pdf, template_context
 from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import InternalError
@@ -43,7 +43,7 @@ def test_what_somebody_wrote_is_text_and_no_markup():
 
 
 def test_a_character_that_no_font_has_is_written_as_its_number():
-    data = texts.template_data(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
+    data = template_context.template_data(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
     rare = data | {"rows": [["姓名", "\U00031350\U000323af"]]}
     assert pdf.render(rare) == pdf.render(data | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
 

@@ -1,0 +1,95 @@
+"""The long lists from which forms choose (`x-list`), as this process knows them.
+
+An answer is the entry's name in simplified Chinese, not a code. So a case and its certificate keep their meaning
+whatever becomes of the list, and only the form needs the list. The city's own lists come with the city, which every
+process follows. One that has the code of a shipped list replaces it.
+"""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Mapping
+from functools import cache, cached_property
+
+from chassis.domain.builtin_option_lists import SHIPPED
+from contracts.city import ListEntry
+
+
+class ChoiceList:
+    def __init__(self, entries: list[ListEntry]) -> None:
+        self.with_closed = entries
+        self.entries = [each for each in entries if not each.get("closed")]
+        self._names = {each["name"]["zh-Hans"]: each["name"] for each in entries}
+
+    def __contains__(self, answer: object) -> bool:
+        return isinstance(answer, str) and answer in self._names
+
+    def __len__(self) -> int:
+        return len(self.entries)
+
+    def label(self, answer: str, language: str) -> str:
+        """An answer that has left the list is shown as it was given."""
+        return self._names.get(answer, {}).get(language, answer)
+
+    def options(self, language: str, chosen: object = None) -> list[tuple[str, str]]:
+        """Return each answer that is offered, with its label. A closed one is offered only if it is `chosen`."""
+        names = (e["name"] for e in self.with_closed if not e.get("closed") or e["name"]["zh-Hans"] == chosen)
+        return [(name["zh-Hans"], name[language]) for name in names]
+
+    def find(self, typed: str) -> str | None:
+        """Return the answer that a text means: by a label in any language, a code, or a part that only it has."""
+        if typed in self:
+            return typed
+        key = search_key(typed)
+        found = [answer for answer, keys in self._keys.items() if key in keys] or self.search(typed)
+        return found[0] if len(found) == 1 else None
+
+    def search(self, typed: str) -> list[str]:
+        key = search_key(typed)
+        return [answer for answer, keys in self._keys.items() if key and any(key in each for each in keys)]
+
+    def similar(self, typed: str) -> list[str]:
+        """Return what `search` finds, or else the answers that have the typed characters in order, as in 成都武侯."""
+        key = search_key(typed)
+        return self.search(typed) or [
+            answer for answer, keys in self._keys.items() if key and any(_is_subsequence(key, each) for each in keys)
+        ]
+
+    @cached_property
+    def _keys(self) -> dict[str, set[str]]:
+        return {
+            each["name"]["zh-Hans"]: {search_key(text) for text in (*each["name"].values(), each.get("code")) if text}
+            for each in self.entries
+        }
+
+
+def _is_subsequence(part: str, text: str) -> bool:
+    rest = iter(text)
+    return all(character in rest for character in part)
+
+
+def search_key(text: str) -> str:
+    return "".join(unicodedata.normalize("NFKC", text).casefold().split())
+
+
+_own: dict[str, ChoiceList] = {}
+
+
+def use(lists: Mapping[str, list[ListEntry]]) -> None:
+    """Make these the city's own lists."""
+    global _own
+    _own = {code: ChoiceList(entries) for code, entries in lists.items()}
+
+
+def codes() -> list[str]:
+    return sorted({*SHIPPED, *_own})
+
+
+def get(code: str) -> ChoiceList:
+    """Return a list, which is empty if the code is unknown."""
+    return _own.get(code) or (_shipped(code) if code in SHIPPED else ChoiceList([]))
+
+
+@cache
+def _shipped(code: str) -> ChoiceList:
+    return ChoiceList(SHIPPED[code]())

@@ -1,0 +1,1 @@
+"""`onehall catalogue` and its subcommands."""

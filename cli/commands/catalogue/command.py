@@ -1,0 +1,233 @@
+"""The command `onehall catalogue`. It copies, imports, publishes, checks and withdraws service items."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import click
+import yaml
+
+from chassis.db.database import Database
+from cli.commands.catalogue import copy_templates, import_guides, import_lists, open_and_close
+from cli.common import city_context
+from cli.common.catalogue_messages import print_errors, refuse
+from cli.common.i18n import current_language
+from cli.common.identity_context import note_change
+from cli.common.settings_and_databases import cases_database
+from contracts.errors import ServiceUnavailable
+from services.cases.catalogue import (
+    backward_compatibility,
+    cache,
+    directory_checks,
+    publishing,
+    store,
+    withdrawal,
+    yaml_loader,
+)
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.file_validation import Report, check_files
+from services.cases.catalogue.source.publishing import apply, plan_files
+from services.cases.catalogue.validation.error_messages import item_error, localize
+from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
+from services.cases.drafts.commands import notify_of_withdrawal
+
+_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+_LANGUAGE = click.option(
+    "--language", type=click.Choice(LANGUAGES), default=current_language, help="Of the errors; by default that of LANG."
+)
+
+
+@click.group()
+def catalogue() -> None:
+    """Copy, import, publish, check and withdraw service items."""
+
+
+catalogue.add_command(copy_templates.list_templates)
+catalogue.add_command(copy_templates.copy_template)
+catalogue.add_command(open_and_close.open_items)
+catalogue.add_command(open_and_close.close_items)
+catalogue.add_command(import_guides.import_list)
+catalogue.add_command(import_lists.show_lists)
+catalogue.add_command(import_lists.import_shared_list)
+
+
+@catalogue.command()
+@click.argument("paths", nargs=-1, required=True, type=_FILE)
+@_LANGUAGE
+def publish(paths: tuple[Path, ...], language: str) -> None:
+    """Publish service items from YAML files: short sources, or descriptions in the long form.
+
+    They are checked together with all items that are already published. Every process uses them within a second.
+    """
+    database = cases_database()
+    report = check_files(paths, [item.description for item in cache.published(database).all()])
+    if report.errors:
+        refuse(report.describe(report.errors, language))
+    try:
+        plan = plan_files(database, report.files)
+        _confirm_new_arrays(database, report, [each.description for each in plan.versions.values()], language)
+        with database.transaction() as session:
+            done = apply(session, plan, datetime.now(UTC))
+            for code in done.codes:
+                note_change(session, "item", code, "published from a file")
+    except BrokenCatalogue as broken:
+        refuse(report.describe(broken.errors, language))
+    report.warnings += [item_error(code, "", "stays-withdrawn", code=code) for code in plan.skipped]
+    report.warnings += _warnings_of_directory(each.description for each in plan.versions.values())
+    _print_warnings(report, language)
+    open_and_close.warn_of_missing_officers([ServiceItem(each.description) for each in plan.versions.values()])
+    _warn_of_old_files(database, (each.content for each in report.files if not each.is_source))
+    click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
+
+
+@catalogue.command()
+@click.argument("code")
+def export(code: str) -> None:
+    """Print the source of a service item, to edit and publish: export CODE > CODE.yaml
+
+    An item that has no source is printed in the long form. Raise its version before you publish it.
+    """
+    database = cases_database()
+    published = cache.published(database)
+    siblings = [] if code in published else [item for item in published.all() if item.service == code]
+    try:
+        items = siblings or withdrawal.require_items(published, [code])
+    except BrokenCatalogue as broken:
+        raise click.ClickException(str(broken)) from broken
+    with database.transaction() as session:
+        item = items[0]
+        content = store.load_sources(session, [item.code]).get(item.code)
+        if content and "regions" in content:
+            content = store.load_newest_source(session, list(split_by_region(content))) or content
+        if content is None:
+            description = store.load_last_open(session, item.code)[0] | {"version": item.version}
+            content = {key: description[key] for key in item_schema()["properties"] if key in description}
+    click.echo(yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120).encode(), nl=False)
+    if content["code"] != code:
+        click.echo(f"Save this as {content['code']}.yaml", err=True)
+
+
+@catalogue.command()
+@click.argument("codes", nargs=-1)
+@click.option("--successor", metavar="CODE", help="The item that people use instead.")
+@click.option("--demo", is_flag=True, help="Withdraw all items that have come with a release.")
+def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
+    """Withdraw service items: nobody finds or files them any more.
+
+    Their cases and certificates go on. Owners of drafts are notified, and the page of each item names its successor.
+    No bulletin is published. `restore` publishes them again.
+    """
+    if not codes and not demo:
+        raise click.UsageError("name the codes of the items, or use --demo")
+    database, now = cases_database(), datetime.now(UTC)
+    cache.published(database)
+    lines = []
+    try:
+        with database.transaction() as session:
+            selected = [*codes, *(store.list_still_shipped(session) if demo else ())]
+            for before, after in withdrawal.withdraw(session, selected, successor, now):
+                instead = after.description[WITHDRAWN].get("successor")
+                what = "withdrawn" + (f", successor {instead}" if instead else "")
+                note_change(session, "item", after.code, what)
+                owners = 0 if before.is_withdrawn else notify_of_withdrawal(session, after.code, instead, now)
+                lines.append(f"{after.code}: {what}" + (f"; owners of drafts notified: {owners:,}" if owners else ""))
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors), "withdrawn")
+    click.echo(
+        "\n".join(lines) or "nothing changed: " + ("withdrawn already" if codes else "no item of the demo is open")
+    )
+
+
+@catalogue.command()
+@click.argument("codes", nargs=-1, required=True)
+def restore(codes: tuple[str, ...]) -> None:
+    """Publish withdrawn service items again, as they were. Their drafts can be filed again."""
+    try:
+        with cases_database().transaction() as session:
+            restored = withdrawal.restore(session, codes, datetime.now(UTC))
+            for code in restored:
+                note_change(session, "item", code, "restored")
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors))
+    click.echo("\n".join(f"{code}: published again" for code in restored) or "nothing changed: not withdrawn")
+
+
+@catalogue.command()
+@click.argument("paths", nargs=-1, type=_FILE)
+@click.option("--shipped", is_flag=True, help="Check the items that come with this release, without a database.")
+@_LANGUAGE
+def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
+    """Check service items for errors, without saving anything.
+
+    This checks all published items, together with the items in YAML files if you name some. Publishing makes the same
+    checks: texts that are not translated, steps that nobody reaches or that never end, circular proofs (to get a
+    document, you need the document itself) and strange proofs (nobody issues the document, or the platform already has
+    it). The exit code is 2 if there is an error. A department or a region that the directory lacks is a warning.
+
+    Files need no running platform: without one, they are checked together with the shipped items.
+    """
+    live = None if shipped else _published_if_reachable(language) if paths else cache.published(cases_database())
+    published = [item.description for item in (live or yaml_loader.shipped()).all()]
+    report = check_files(paths, published)
+    codes, valid_parts = {code for file in report.files for code in file.items}, set[bytes]()
+    others = [each for each in published if each["code"] not in codes and WITHDRAWN not in each]
+    report.errors += [error for each in others for error in errors_of(as_if_open(each), valid_parts)]
+    if live and not report.errors:
+        # an import names what the directory lacks once for the whole list
+        written = (each for each in others if each["online"] and "generated" not in each)
+        report.warnings += _warnings_of_directory(report.descriptions or written)
+        with cases_database().transaction() as session:
+            report.errors += backward_compatibility.upgrade_errors(session, report.descriptions)
+            report.warnings += backward_compatibility.array_warnings(session, report.descriptions, datetime.now(UTC))
+    _print_warnings(report, language)
+    if errors := report.describe(report.errors, language):
+        print_errors(errors)
+        raise click.ClickException(f"{len(errors):,} faults")
+    click.echo(f"{len(codes) + len(others):,} items, no faults")
+
+
+def _published_if_reachable(language: str) -> Catalogue | None:
+    try:
+        return cache.published(cases_database())
+    # missing settings end the process
+    except (SystemExit, ServiceUnavailable):
+        click.echo(f"warning: {localize('no-platform')[language]}", err=True)
+        return None
+
+
+def _confirm_new_arrays(database: Database, report: Report, descriptions: list[dict[str, Any]], language: str) -> None:
+    """Warn while the other systems can still be asked. A script is not stopped."""
+    with database.transaction() as session:
+        warnings = backward_compatibility.array_warnings(session, descriptions, datetime.now(UTC))
+    print_errors(f"warning: {each}" for each in report.describe(warnings, language))
+    if warnings and sys.stdin.isatty():
+        click.confirm("Publish now?", abort=True)
+
+
+def _warnings_of_directory(descriptions: Iterable[dict[str, Any]]) -> Iterable[ItemError]:
+    directory, is_declared = city_context.read_directory(None)
+    return directory_checks.warnings_of(descriptions, directory) if is_declared else ()
+
+
+def _print_warnings(report: Report, language: str) -> None:
+    print_errors(f"warning: {each}" for each in report.describe(report.warnings, language))
+
+
+def _warn_of_old_files(database: Database, descriptions: Iterable[dict[str, Any]]) -> None:
+    """Name the files that were not published because a higher version is. Withdrawing and restoring add versions that
+    no file has."""
+    with database.transaction() as session:
+        current = store.load_published_versions(session)
+    for each in descriptions:
+        code, published = each["code"], current[each["code"]]
+        if published.is_withdrawn:
+            click.echo(f"warning: {publishing.withdrawn_error(code, current)}", err=True)
+        elif published.digest != publishing.digest(each):
+            reason = f"version {published.version} is published; to replace it, use version {published.version + 1}"
+            click.echo(f"warning: {code}: {reason}", err=True)

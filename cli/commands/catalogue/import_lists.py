@@ -1,0 +1,153 @@
+"""The commands `onehall catalogue lists` and `import-list`, for the shared lists from which forms choose."""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from collections.abc import Iterable
+from itertools import islice
+from pathlib import Path
+from typing import Any, Final
+
+import click
+
+from chassis.domain import shared_option_lists
+from chassis.util.spreadsheets import cells, table_reader
+from chassis.util.spreadsheets.table_reader import BrokenTable, Row
+from cli.commands.catalogue.import_report import translate
+from cli.common.catalogue_messages import refuse
+from cli.common.identity_context import note_change
+from cli.common.settings_and_databases import cases_database
+from contracts import typed
+from contracts.city import ListEntry
+from services.cases.catalogue import option_list_store
+from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.source.translations import in_all_languages
+
+MAX_ENTRIES: Final = 5_000
+MAX_LENGTH: Final = 100
+_HEADINGS: Final = {
+    "zh-Hans": ("名称", "name"),
+    "zh-Hant": ("繁体名称", "traditional"),
+    "en": ("英文名称", "english"),
+    "code": ("代码", "编码", "code"),
+}
+_ROWS_WITH_TITLES: Final = 10
+
+
+@click.command("lists")
+@click.argument("code", required=False)
+def show_lists(code: str | None) -> None:
+    """Name the shared lists, or print one as CSV to edit and import."""
+    with cases_database().transaction() as session:
+        shared_option_lists.use(option_list_store.load(session))
+    if code is None:
+        click.echo(
+            "\n".join(f"{each:<22} {len(shared_option_lists.get(each)):,}" for each in shared_option_lists.codes())
+        )
+        return
+    click.Choice(shared_option_lists.codes()).convert(code, None, None)
+    rows = ([*map(each["name"].get, LANGUAGES), each.get("code")] for each in shared_option_lists.get(code).entries)
+    table = io.StringIO()
+    csv.writer(table).writerows([[each[0] for each in _HEADINGS.values()], *map(_without_derived, rows)])
+    # Excel reads UTF-8 only with a byte order mark
+    click.echo(table.getvalue().encode("utf-8-sig"), nl=False)
+
+
+def _without_derived(row: list[Any]) -> list[Any]:
+    """Leave out the languages that follow from the name, so that they follow when somebody changes it."""
+    return [row[0], *("" if each in in_all_languages(row[0]).values() else each for each in row[1:])]
+
+
+@click.command("import-list")
+@click.argument("code")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.option("--dry-run", "is_dry", is_flag=True, help="Say what would change, and change nothing.")
+def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
+    """Make or replace a shared list, which questions name with `list: CODE`.
+
+    The file is a workbook or CSV with the column 名称, and perhaps 代码, 英文名称 and 繁体名称. It may have 5,000 rows.
+    Forms offer them within seconds. Entries that the file lacks are no longer offered, and cases keep their answers.
+    """
+    if not re.fullmatch("[a-z0-9][a-z0-9-]{1,62}[a-z0-9]", code):
+        raise click.BadParameter(_say("use 3 to 64 small letters, digits and hyphens"), param_hint="CODE")
+    try:
+        with file.open("rb") as opened:
+            entries, errors = _entries_of(_read(opened.read(table_reader.MAX_BYTES + 1)))
+    except BrokenTable as broken:
+        entries, errors = [], [(broken.args[0] or 1, broken.args[1])]
+    if errors:
+        refuse((f"{file}:{line}: {reason}" for line, reason in errors), "imported")
+    try:
+        with cases_database().transaction() as session:
+            change = option_list_store.replace(session, code, entries, is_dry=is_dry)
+            if change.is_saved:
+                note_change(
+                    session, "list", code, f"imported: {len(change.added):,} new, {len(change.closed):,} closed"
+                )
+    except option_list_store.ListsTooLarge:
+        refuse(
+            [_say("all lists together may have {limit:,} bytes; shorten this one", limit=option_list_store.MAX_BYTES)]
+        )
+    counts = {"count": len(entries), "new": len(change.added), "closed": len(change.closed)}
+    summary = _say("{count:,} entries, {new:,} new, {closed:,} no longer offered", **counts)
+    click.echo("\n  ".join([f"{code}: {summary}", *change.closed]))
+    if not change.is_saved:
+        click.echo(_say("the list was not changed"))
+
+
+def _read(content: bytes) -> dict[int, dict[str, str]]:
+    """Return the cells of each row by its line. Raise `BrokenTable`."""
+    found = []
+    for table in table_reader.tables(content, shows_errors=True):
+        for _, headings in islice(table.rows, _ROWS_WITH_TITLES):
+            columns = _columns_of([cells.word(each) for each in headings])
+            if "zh-Hans" in columns:
+                found.append(_cells_of(table.rows, columns, len(headings) if table.is_text else None))
+                break
+        if found and table.is_text:
+            break
+    if len(found) != 1 or not 0 < len(found[0]) <= MAX_ENTRIES:
+        raise BrokenTable(0, _say("one sheet must have the heading 名称, and 1 to {limit:,} rows", limit=MAX_ENTRIES))
+    return found[0]
+
+
+def _columns_of(headings: list[str]) -> dict[str, int]:
+    columns = {key: n for n, each in enumerate(headings) for key in _HEADINGS if each in _HEADINGS[key]}
+    # offices write 学校名称 or 机构名称. Alone in its row, that may be the sheet's title
+    names = [n for n, each in enumerate(headings) if each.endswith("名称") and n not in columns.values()]
+    return {"zh-Hans": names[0]} | columns if len(names) == 1 and sum(map(bool, headings)) > 1 else columns
+
+
+def _cells_of(rows: Iterable[Row], columns: dict[str, int], width: int | None) -> dict[int, dict[str, str]]:
+    found = {}
+    for line, row in islice((each for each in rows if "".join(each[1]).strip()), MAX_ENTRIES + 1):
+        if width and any(row[width:]):
+            raise BrokenTable(line, _say("more cells than headings; put a name with a comma in quotation marks"))
+        texts = {key: typed.text(cells.folded(row[index])) for key, index in columns.items() if index < len(row)}
+        found[line] = {key: text for key, text in texts.items() if text}
+    return found
+
+
+def _entries_of(rows: dict[int, dict[str, str]]) -> tuple[list[ListEntry], list[tuple[int, str]]]:
+    entries: list[ListEntry] = []
+    errors, lines = [], dict[str, int]()
+    for line, row in rows.items():
+        if "zh-Hans" not in row or any(each.startswith("#") or not each.isprintable() for each in row.values()):
+            errors.append((line, _say("the name is missing, or a cell has an error; correct or remove the row")))
+            continue
+        if max(map(len, row.values())) > MAX_LENGTH:
+            errors.append((line, _say("a cell has more than {limit} characters; shorten it", limit=MAX_LENGTH)))
+        code = cells.plain_code(row.pop("code", ""))
+        for each in filter(None, (row["zh-Hans"], code)):
+            first = lines.setdefault(shared_option_lists.search_key(each), line)
+            if first != line:
+                errors.append((line, _say("line {line} has {text} too; make them differ", line=first, text=each)))
+        name = in_all_languages(row)
+        entries.append({"name": name, "code": code} if code else {"name": name})
+    return entries, errors
+
+
+def _say(english: str, **values: object) -> str:
+    return translate(english).format(**values)

@@ -1,0 +1,179 @@
+"""The commands `onehall catalogue open` and `close`, which decide whether a service guide can be filed online."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from typing import Final
+
+import click
+
+from chassis.domain.actor_region import with_region
+from chassis.domain.places import Places
+from cli.common import city_context
+from cli.common.catalogue_messages import print_errors, refuse
+from cli.common.i18n import translate
+from cli.common.identity_context import operator_actor
+from cli.common.progress import Progress
+from cli.common.settings_and_databases import cases_database, identity_database
+from contracts.actors import Actor
+from contracts.city import Directory
+from contracts.errors import ServiceUnavailable
+from contracts.responses.item_opening import DepartmentItem
+from services.cases.catalogue import cache
+from services.cases.catalogue.directory_checks import Departments
+from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.withdrawal import require_items
+from services.cases.item_opening import commands, queries
+from services.identity.staff import store as staff
+
+_IS_OPEN: Final = ("open", "long-form", "part")
+_REASONS: Final = {
+    "no-documents": "no materials, so probably nothing to apply for; name its code to open it",
+    "missing-limit": "{missing} missing; add it to the list or with --set, and import again",
+    "no-source": "no guide; import a list with materials and time limits",
+    "withdrawn": "withdrawn; `onehall catalogue restore` publishes it again",
+    "long-form": "written in the long form; use `onehall catalogue withdraw`",
+    "part": "a part of an open joint item; close or withdraw that first",
+}
+_MAX_EXAMPLES: Final = 3
+
+
+def _selection(command: Callable[..., None]) -> Callable[..., None]:
+    command = click.option("--all", "every", is_flag=True, help="The services of all departments.")(command)
+    command = click.option("--department", metavar="CODE", help="The services of a department: code or name.")(command)
+    return click.argument("codes", nargs=-1)(command)
+
+
+@click.command("open")
+@_selection
+def open_items(codes: tuple[str, ...], department: str | None, every: bool) -> None:
+    """Open service guides, so that people can apply in all channels.
+
+    A service needs both time limits, and an officer of its department who works in its region. --department and --all
+    leave out the others and guides without materials, and say why. Named services are all opened, or none.
+    """
+    catalogue, directory, rows = _select(codes, department, every)
+    closed = [row for row in rows if row["state"] not in _IS_OPEN]
+    possible = _possible(closed, ("guide", "no-documents") if codes else ("guide",), "opened" if codes else None)
+    staffed = _with_officers(catalogue, directory, [catalogue.get(code) for code in possible])
+    if len(staffed) < len(possible) and (codes or not staffed):
+        raise click.ClickException(translate("nothing was opened: officers are missing"))
+    summary = translate("{done:,} opened, {same:,} open already, {left:,} left out")
+    _change(staffed, summary, len(rows), len(closed), online=True)
+
+
+@click.command("close")
+@_selection
+def close_items(codes: tuple[str, ...], department: str | None, every: bool) -> None:
+    """Close services: their guides stay, but nobody can apply.
+
+    Cases and results go on. Drafts are kept until they expire, and can be filed if the service opens again.
+    """
+    _, _, rows = _select(codes, department, every)
+    opened = [row for row in rows if row["state"] in _IS_OPEN]
+    summary = translate("{done:,} closed, {same:,} closed already, {left:,} left out")
+    _change(_possible(opened, ("open",), "closed" if codes else None), summary, len(rows), len(opened), online=False)
+
+
+def _select(
+    codes: Sequence[str], department: str | None, every: bool
+) -> tuple[Catalogue, Directory, list[DepartmentItem]]:
+    if bool(codes) + (department is not None) + every != 1:
+        raise click.UsageError(translate("name the codes of the items, or use either --department or --all"))
+    database = cases_database()
+    with Progress(translate("reading the catalogue")):
+        catalogue = cache.published(database)
+    directory, _ = city_context.read_directory(catalogue)
+    try:
+        items = require_items(catalogue, codes) if codes else catalogue.all()
+    except BrokenCatalogue as broken:
+        refuse(map(str, broken.errors), "changed")
+    if department is not None:
+        code = _department(directory, department)
+        items = [item for item in items if item.department == code]
+    if not items:
+        raise click.ClickException(translate("there are no services yet; run `onehall catalogue import FILE` first"))
+    with database.transaction() as session:
+        return catalogue, directory, queries.list_states(session, catalogue, items)
+
+
+def _department(directory: Directory, spelling: str) -> str:
+    departments = Departments(directory)
+    if spelling.strip() and (found := departments.spellings.find(spelling) or departments.find(spelling)):
+        return found["code"]
+    near = departments.spellings.nearest(spelling)
+    hint = f"did you mean {near['name']['zh-Hans']} ({near['code']})?" if near else "see /operator/city"
+    raise click.BadParameter(f"the directory has no {spelling!r}; {hint}", param_hint="--department")
+
+
+def _possible(rows: Sequence[DepartmentItem], states: Sequence[str], undone: str | None) -> list[str]:
+    """Return the codes of the items in these states, and explain the others. With `undone`, these are errors."""
+    by_reason: dict[str, list[str]] = {}
+    for row in rows:
+        if row["state"] not in states:
+            template = _REASONS[row["state"]]
+            reason = translate(template).format(missing=", ".join(row["missing"]))
+            by_reason.setdefault(reason, []).append(row["code"])
+    if by_reason and undone:
+        refuse((f"{code}: {reason}" for reason, codes in by_reason.items() for code in codes), undone)
+    for reason, codes in by_reason.items():
+        examples = ", ".join(codes[:_MAX_EXAMPLES]) + (", ..." if len(codes) > _MAX_EXAMPLES else "")
+        click.echo(translate("{count:,} left out: {reason}").format(count=len(codes), reason=reason), err=True)
+        click.echo(f"  {examples}", err=True)
+    return [row["code"] for row in rows if row["state"] in states]
+
+
+def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:
+    """Name the open items whose cases nobody would see."""
+    # publishing also works with the database of `cases` alone
+    if not os.environ.get("ONEHALL_IDENTITY_DATABASE_URL"):
+        return
+    with suppress(SystemExit, ServiceUnavailable):
+        staffed = _staffed(city_context.read_directory(None)[0], items)
+        line = translate("warning: people can apply for {code}, but it has no officer; add one at /operator/staff")
+        print_errors(line.format(code=item.code) for item in items if item.is_online and item not in staffed)
+
+
+def _staffed(directory: Directory, items: Sequence[ServiceItem]) -> set[ServiceItem]:
+    with identity_database().transaction() as session:
+        posts = staff.list_officer_posts(session)
+    places = Places.of(directory)
+    officers = [Actor("officer", "", roles=("officer",), department=each.department, hall=each.hall) for each in posts]
+    officers = [with_region(each, places) if each.hall else each for each in officers]
+    return {item for item in items if any(queries.can_work_on(each, item) for each in officers)}
+
+
+def _with_officers(catalogue: Catalogue, directory: Directory, items: Sequence[ServiceItem]) -> list[str]:
+    """Return the codes of the items on whose cases an officer can work, and name the offices that have none."""
+    staffed = _staffed(directory, items)
+    if lacking := Counter((item.department, item.region) for item in items if item not in staffed):
+        line = translate("{count:,} left out: {name} ({code}) has no officer for the region {region}")
+        print_errors(
+            line.format(
+                count=count, name=(catalogue.department_name(code) or {}).get("zh-Hans", code), code=code, region=region
+            )
+            for (code, region), count in lacking.most_common()
+        )
+        advice = "Add officers at /operator/staff, without a hall or at a hall of that region, and run this again."
+        click.echo(translate(advice), err=True)
+    return [item.code for item in items if item in staffed]
+
+
+def _change(codes: Sequence[str], summary: str, selected: int, attempted: int, *, online: bool) -> None:
+    checking = translate("checking {done:,} of {total:,} services")
+    with Progress(checking.format(done=0, total=len(codes))) as progress:
+
+        def show(done: int, total: int) -> None:
+            progress.text = checking.format(done=done, total=total) if done < total else translate("saving")
+
+        try:
+            changed = commands.set_online(cases_database(), codes, operator_actor().subject, show, online=online)
+        except BrokenCatalogue as broken:
+            refuse(map(str, broken.errors), "changed")
+    result = summary.format(done=len(changed), same=selected - attempted, left=attempted - len(changed))
+    click.echo(result)
+    progress.end_log(result)

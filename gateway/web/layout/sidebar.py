@@ -1,0 +1,51 @@
+"""Decides which pages have the staff's frame, and renders its sidebar."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from itertools import groupby
+from typing import Final
+
+from markupsafe import Markup
+
+from gateway.web.layout.navigation import COUNTER, GUIDE, Link
+from gateway.web.templates import TEMPLATES
+
+_WORK_AREAS: Final = ("/work/", "/department/", "/operator/", "/auditor/", "/hall/", "/inbox/", "/account/", GUIDE)
+_CASE_AREAS: Final = ("/cases/", "/documents/")
+_AS_APPLICANT: Final = ("cases/case.html", "cases/my_cases.html", "cases/correct.html", "cases/correct_row.html")
+"""The templates of what staff have applied for themselves. These pages have the same paths as the cases of others."""
+_OWN: Final = (Link("own", "/inbox", "inbox.title", "bell"), Link("own", "/", "navigation.own", "home"))
+
+
+@dataclass(frozen=True, slots=True)
+class Sidebar:
+    links: tuple[Link, ...]
+    counts: tuple[tuple[str, int], ...]
+    has_search: bool
+
+    def html(self, section: str, path: str, language: str, unread: int) -> Markup:
+        """Render the links. The highlighted one has the longest path that `section` is below."""
+        above = [each.path for each in self.links if f"{section}/".startswith(f"{each.path.rstrip('/')}/")]
+        current = max((each for each in above if each != "/"), key=len, default=None)
+        return _render(self, current, current == path, language, unread)
+
+
+def sidebar_of(work: tuple[Link, ...], counts: dict[str, int], path: str, template: str) -> Sidebar | None:
+    """Return the sidebar with the links `work`, or `None` if this page has the citizens' frame."""
+    has_cases = any(link.path == "/cases" for link in work)
+    if template in _AS_APPLICANT or not f"{path}/".startswith(_WORK_AREAS + _CASE_AREAS if has_cases else _WORK_AREAS):
+        return None
+    # the search is posted with the session of the web, which a clerk at the counter may not have
+    return Sidebar(work + _OWN, tuple(counts.items()), has_cases and not path.startswith(COUNTER))
+
+
+@lru_cache(maxsize=256)
+def _render(sidebar: Sidebar, current: str | None, is_exact: bool, language: str, unread: int) -> Markup:
+    groups = [list(links) for _, links in groupby(sidebar.links, key=lambda link: link.group)]
+    template = TEMPLATES[language].get_template("shared/sidebar.html")
+    html = template.render(
+        groups=groups, counts=dict(sidebar.counts), current=current, is_exact=is_exact, unread=unread
+    )
+    return Markup(html)  # noqa: S704 - the template has escaped it

@@ -1,0 +1,54 @@
+"""Check-in: a booking gets its number. Whoever comes much too early or too late waits like a walk-in."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import ColumnElement
+
+from chassis.domain.places import Hall
+from chassis.domain.working_days import LOCAL, day_of
+from contracts.errors import InvalidInput, NotFound
+from contracts.responses.queue_tickets import TicketView
+from services.cases.hall_queue import bookings, store, tickets
+from services.cases.transaction import Transaction
+
+EARLY: Final = timedelta(minutes=30)
+LATE: Final = timedelta(minutes=15)
+_OPEN: Final = ("booked", "waiting", "called", "serving")
+
+
+def check_in(tx: Transaction, hall: str, code: str) -> TicketView:
+    """A repeated scan returns the same ticket."""
+    digits = "".join(str(int(each)) for each in code if each.isdecimal())
+    return _arrive(tx, tickets.require_issuer(tx, hall), store.tickets.c.code == digits)
+
+
+def check_in_person(tx: Transaction, accounts: list[str]) -> TicketView:
+    """Check in the next booking of the person whose card a clerk has read."""
+    return _arrive(tx, tickets.require_clerk(tx), store.tickets.c.account.in_(accounts))
+
+
+def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketView:
+    # a machine that calls replaces the number with its own (`ticket_machines.report_ticket`)
+    is_machine = tx.actor.subject == tx.actor.client and tx.actor.channel != "kiosk"
+    day = store.lock_day(tx.session, here.code, day_of(tx.now)) if is_machine else tickets.lock_today(tx, here)
+    hall, today = day.hall, day.day
+    found = store.find(tx.session, which, store.tickets.c.state.in_(_OPEN))
+    if not found:
+        raise NotFound("booking", "-")
+    # a card that is read twice must not use up the person's later booking
+    ticket = min(found, key=lambda each: ((each.hall, each.day) != (hall, today), each.starts_at or tx.now))
+    if ticket.hall == hall and ticket.day > today:
+        # a time just after midnight can be checked in before it
+        ticket = bookings.lock(tx, ticket)
+    starts_at = ticket.starts_at or tx.now
+    is_on_time = starts_at - EARLY <= tx.now <= starts_at + LATE
+    if ticket.hall != hall or not (ticket.day == today or (is_on_time and ticket.day > today)):
+        booked = {"hall": ticket.hall, "starts_at": starts_at.astimezone(LOCAL).isoformat()}
+        raise InvalidInput([{"pointer": "/code", "rule": "elsewhere", "value": booked}])
+    if ticket.state == "booked":
+        here_today = store.change(tx.session, ticket, day=today, starts_at=starts_at if is_on_time else None)
+        ticket = tickets.arrive(tx, day, here_today)
+    return tickets.view(tx, ticket)

@@ -1,0 +1,173 @@
+"""What a clerk does at a counter. Each command names the ticket that the clerk sees there, and does nothing if the
+counter has another by now. So a repeated press is harmless."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from sqlalchemy import Row, select, text
+
+from chassis.db.pipelining import with_next
+from chassis.domain.working_days import day_of
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from contracts.responses.queue_tickets import MAX_COUNTER, QueuedTicket, QueueView
+from services.cases.hall_queue import booking_notifications, store
+from services.cases.hall_queue.call_order import in_calling_order
+from services.cases.hall_queue.line_schedule import require_line
+from services.cases.hall_queue.store import Day, Ticket, counters
+from services.cases.hall_queue.tickets import can_return, lock_today, require_clerk
+from services.cases.transaction import Transaction
+
+MAX_UPCOMING: Final = 10
+_OWN = select(counters).where(text("hall = :hall AND day = :day AND clerk = :clerk"))
+_SEAT = with_next(
+    text("UPDATE counters SET ticket = CAST(:ticket AS uuid) WHERE hall = :hall AND day = :day AND number = :number")
+)
+_OPEN_DRAFT = text(
+    "SELECT true FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant AND expires_at > :now"
+)
+
+
+def choose_counter(tx: Transaction, number: int, lines: list[str], takes_over: bool = False) -> None:
+    """Sit down at a counter for today. Whoever `takes_over` a colleague's counter also gets its ticket."""
+    hall = require_clerk(tx)
+    if not 1 <= number <= MAX_COUNTER:
+        raise InvalidInput([Fault(pointer="/number", rule="maximum", value=MAX_COUNTER)])
+    if not lines:
+        raise InvalidInput([Fault(pointer="/lines", rule="minItems", value=1)])
+    letters = sorted({require_line(hall, letter)["letter"] for letter in lines})
+    day, clerk = lock_today(tx, hall), tx.actor.subject
+    today = {"hall": hall.code, "day": day.day}
+    own = _counter_of(tx)
+    there = tx.session.execute(select(counters).filter_by(**today, number=number)).first()
+    if own and own.number != number and _ticket_at(tx, own):
+        raise ActionNotAllowed("choose_counter", "serving")
+    if there and there.clerk != clerk and not takes_over:
+        raise ActionNotAllowed("choose_counter", "taken")
+    tx.session.execute(
+        counters.delete().filter_by(**today).where((counters.c.number == number) | (counters.c.clerk == clerk))
+    )
+    tx.session.execute(
+        counters.insert().values(
+            **today, number=number, clerk=clerk, lines=letters, ticket=there.ticket if there else None
+        )
+    )
+
+
+def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) -> QueuedTicket | None:
+    """End the ticket at the counter, and call the next. Return the one that is there now."""
+    day, counter, current = _lock(tx)
+    if finishes != (current.id if current else None):
+        return _listed(current) if current else None
+    if current:
+        store.change(tx.session, current, state="missed" if is_missed else "served", ended_at=tx.now)
+    order = _order(tx, store.front_of_lines(tx.session, day.hall, day.day, MAX_UPCOMING), counter.lines, day.calls)
+    _seat(tx, counter, order[0].id if order else None)
+    if not order:
+        return None
+    first = order[0]
+    day.calls[first.line] = day.calls.get(first.line, 0) + 1
+    store.save_counts(tx.session, day)
+    called = store.change(
+        tx.session, first, state="called", counter=counter.number, calls=first.calls + 1, called_at=tx.now
+    )
+    booking_notifications.notify(tx.session, called, "called")
+    if len(order) > booking_notifications.NEAR + 1:
+        booking_notifications.notify(tx.session, order[booking_notifications.NEAR + 1], "near")
+    return _listed(called)
+
+
+def call_again(tx: Transaction, ticket: str) -> None:
+    _, _, current = _lock(tx)
+    if current and current.id == ticket:
+        store.change(tx.session, current, calls=current.calls + 1)
+
+
+def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None:
+    """Free the counter without calling anybody. With a `line`, the ticket waits there with its number and arrival."""
+    _, counter, current = _lock(tx)
+    if current is None or current.id != ticket:
+        return
+    if line is None:
+        store.change(tx.session, current, state="served", ended_at=tx.now)
+    else:
+        require_line(require_clerk(tx), line)
+        store.change(tx.session, current, state="waiting", line=line, counter=None, serving_at=None)
+    _seat(tx, counter, None)
+
+
+def begin_serving(tx: Transaction) -> str | None:
+    """Record that the called person is at the counter. The caller is the actor of their visit.
+
+    Return the ticket's draft only if the visit is its holder's: a ticket proves no identity.
+    """
+    actor = tx.actor
+    if not (actor.counter and actor.act):
+        raise NotPermitted("queue")
+    store.lock_day(tx.session, actor.counter, day_of(tx.now))
+    ticket = _ticket_at(tx, _counter_of(tx))
+    if ticket is None:
+        return None
+    if ticket.state == "called":
+        store.change(tx.session, ticket, state="serving", serving_at=tx.now)
+    if ticket.account != actor.subject or not ticket.draft:
+        return None
+    is_open = tx.session.execute(_OPEN_DRAFT, {"id": ticket.draft, "applicant": actor.subject, "now": tx.now}).scalar()
+    return ticket.draft if is_open else None
+
+
+def get_queue(tx: Transaction) -> QueueView:
+    hall, today = require_clerk(tx), day_of(tx.now)
+    counter = _counter_of(tx)
+    current, lines = _ticket_at(tx, counter), counter.lines if counter else list(hall.lines)
+    found = store.of_day(tx.session, hall.code, today, "missed")
+    waiting = store.front_of_lines(tx.session, hall.code, today, MAX_UPCOMING)
+    order = _order(tx, waiting, lines, store.calls_of(tx.session, hall.code, today))
+    return QueueView(
+        counter=counter.number if counter else None,
+        lines=lines,
+        ticket=_listed(current) if current else None,
+        waiting=store.count_waiting(tx.session, hall.code, today),
+        upcoming=[_listed(each) for each in order[:MAX_UPCOMING]],
+        missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=lambda each: each["number"]),
+    )
+
+
+def _order(tx: Transaction, waiting: list[Ticket], lines: list[str], calls: Mapping[str, int]) -> list[Ticket]:
+    # every counter calls those whose line was deleted while they waited
+    known = require_clerk(tx).lines
+    own = (each for each in waiting if each.line in lines or each.line not in known)
+    return in_calling_order(own, tx.now, sum(calls.get(letter, 0) for letter in lines))
+
+
+def _lock(tx: Transaction) -> tuple[Day, Row[Any], Ticket | None]:
+    day = lock_today(tx, require_clerk(tx))
+    counter = _counter_of(tx)
+    if counter is None:
+        raise ActionNotAllowed("queue", "no-counter")
+    return day, counter, _ticket_at(tx, counter)
+
+
+def _counter_of(tx: Transaction) -> Row[Any] | None:
+    return tx.session.execute(_OWN, {"hall": tx.actor.hall, "day": day_of(tx.now), "clerk": tx.actor.hand}).first()
+
+
+def _ticket_at(tx: Transaction, counter: Row[Any] | None) -> Ticket | None:
+    return store.get(tx.session, counter.ticket) if counter and counter.ticket else None
+
+
+def _seat(tx: Transaction, counter: Row[Any], ticket: str | None) -> None:
+    tx.session.execute(_SEAT, {"hall": counter.hall, "day": counter.day, "number": counter.number, "ticket": ticket})
+
+
+def _listed(ticket: Ticket) -> QueuedTicket:
+    return QueuedTicket(
+        id=ticket.id,
+        line=ticket.line,
+        number=ticket.number or "",
+        state=ticket.state,
+        priority=ticket.priority,
+        is_booked=ticket.starts_at is not None,
+        calls=ticket.calls,
+    )

@@ -1,0 +1,78 @@
+"""What kiosks and queue machines do. A machine either asks for numbers, or has its own and reports them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date, timedelta
+from typing import Any, Final
+
+from chassis.db import rate_limits
+from chassis.domain.working_days import day_of
+from contracts import typed
+from contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
+from contracts.responses.hall_board import BookedTime
+from contracts.responses.queue_tickets import TicketView
+from services.cases.hall_queue import booking_notifications, line_schedule, store, tickets
+from services.cases.results.rate_limits import too_many
+from services.cases.transaction import Transaction
+
+KIOSK_TICKETS: Final = rate_limits.Rule("kiosk-ticket", 30, timedelta(seconds=5))
+"""Counted by device, because a whole hall shares one IP address."""
+
+_TIME_OF: Final = {
+    "waiting": "arrived_at",
+    "called": "called_at",
+    "serving": "serving_at",
+    "served": "ended_at",
+    "missed": "ended_at",
+}
+
+
+def issue_ticket(tx: Transaction, hall: str, line: str, key: str) -> TicketView:
+    """Issue a number. The `key` is required, so that the RPC can be retried, and each device has keys of its own."""
+    known, device = tickets.require_issuer(tx, hall), tx.actor.subject
+    if not key:
+        raise InvalidInput([Fault(pointer="/key", rule="required", value=None)])
+    bucket = rate_limits.Bucket(KIOSK_TICKETS, device)
+    if tx.actor.channel == "kiosk" and (exceeded := rate_limits.take(tx.session, [bucket], tx.now)):
+        raise too_many(exceeded)
+    ticket = tickets.draw(tx, known, line, f"{device} {key}")
+    if not str(ticket.number).startswith(line):
+        raise IdempotencyKeyReused(key)
+    return tickets.view(tx, ticket)
+
+
+def report_ticket(
+    tx: Transaction, hall: str, key: str, number: str, state: str, counter: int | None, revision: int
+) -> TicketView:
+    known = tickets.require_issuer(tx, hall)
+    if not known.machine_calls:
+        raise ActionNotAllowed("report_ticket", "platform-calls")
+    line = line_schedule.require_line(known, number[:1])["letter"]
+    if counter is None and state in ("called", "serving"):
+        raise InvalidInput([Fault(pointer="/counter", rule="required", value=None)])
+    day, columns = store.lock_day(tx.session, hall, day_of(tx.now)).day, store.tickets.c
+    # a booking that has checked in is reported under its id, so that its holder is notified
+    booking = store.get(tx.session, key)
+    is_meant = columns.id == booking.id if booking else columns.machine_key == key
+    found = store.find(tx.session, columns.hall == hall, columns.day == day, is_meant)
+    if booking and not found:
+        raise NotFound("ticket", "")
+    new = store.Ticket(hall=hall, line=line, day=day, state=state, machine_key=key)
+    ticket = found[0] if found else store.add(tx.session, new)
+    if revision > ticket.revision:
+        values: dict[str, Any] = {"line": line, "number": number, "state": state, "counter": counter}
+        values[_TIME_OF[state]] = getattr(ticket, _TIME_OF[state]) or tx.now
+        ticket = store.change(tx.session, ticket, revision=revision, calls=ticket.calls + (state == "called"), **values)
+        if state == "called":
+            booking_notifications.notify(tx.session, ticket, "called")
+    return tickets.view(tx, ticket)
+
+
+def get_booked_times(tx: Transaction, hall: str, day: str) -> list[BookedTime]:
+    tickets.require_issuer(tx, hall)
+    if (iso_day := typed.day(day)) is None:
+        raise InvalidInput([Fault(pointer="/day", rule="format", value="date")])
+    booked = store.of_day(tx.session, hall, date.fromisoformat(iso_day), "booked")
+    counts = Counter((each.starts_at, each.line) for each in booked if each.starts_at)
+    return [BookedTime(line=line, starts_at=at.isoformat(), count=n) for (at, line), n in sorted(counts.items())]

@@ -1,0 +1,149 @@
+"""Issues numbers, and says how long their holders will wait."""
+
+from __future__ import annotations
+
+import math
+from datetime import timedelta
+from typing import Any, Final
+
+from chassis.domain.places import Hall
+from chassis.domain.working_days import day_of
+from contracts import typed
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from contracts.responses.queue_tickets import TicketView
+from services.cases.hall_queue import line_schedule, store
+from services.cases.hall_queue.call_order import in_calling_order
+from services.cases.hall_queue.store import Day, Ticket
+from services.cases.transaction import Transaction
+
+MAX_NUMBER: Final = 999
+MAX_KEY_LENGTH: Final = 255
+RETURN_WITHIN: Final = timedelta(minutes=30)
+
+
+def require_clerk(tx: Transaction) -> Hall:
+    """Return the hall of the clerk who calls."""
+    if not tx.actor.has_role("clerk") or tx.actor.is_for_another or not tx.actor.hall:
+        raise NotPermitted("queue")
+    return line_schedule.require_hall(tx, tx.actor.hall)
+
+
+def require_issuer(tx: Transaction, hall: str) -> Hall:
+    """Return the hall if the caller is its clerk, its paired kiosk or its queue machine."""
+    actor = tx.actor
+    if actor.hall != hall:
+        raise NotPermitted("queue")
+    is_device = actor.subject == actor.client and "tickets" in (actor.scopes or ())
+    return line_schedule.require_hall(tx, hall) if is_device else require_clerk(tx)
+
+
+def lock_today(tx: Transaction, hall: Hall) -> Day:
+    """Lock the day of a hall in which the platform issues and calls the numbers."""
+    if hall.machine_calls:
+        raise ActionNotAllowed("queue", "machine")
+    return store.lock_day(tx.session, hall.code, day_of(tx.now))
+
+
+def take_ticket(tx: Transaction, hall: str, line: str, key: str | None = None, priority: bool = False) -> TicketView:
+    """Issue a walk-in's number. The same `key` gets the same ticket all day."""
+    known = require_issuer(tx, hall)
+    if priority:
+        require_clerk(tx)
+    return view(tx, draw(tx, known, line, key, priority))
+
+
+def draw(tx: Transaction, hall: Hall, letter: str, key: str | None = None, priority: bool = False) -> Ticket:
+    line = line_schedule.require_line(hall, letter)
+    if key and (len(key) > MAX_KEY_LENGTH or not key.isprintable()):
+        raise InvalidInput([Fault(pointer="/key", rule="maxLength", value=MAX_KEY_LENGTH)])
+    day = lock_today(tx, hall)
+    if key and (before := _find(tx, day, "machine_key", key)):
+        return before
+    # a clerk may still admit somebody after hours
+    if day.closed or not (
+        tx.actor.has_role("clerk") or line_schedule.is_open(line, tx.now, tx.calendars.of(hall.region))
+    ):
+        raise ActionNotAllowed("take_ticket", "closed")
+    ticket = Ticket(
+        hall=hall.code,
+        line=letter,
+        day=day.day,
+        state="waiting",
+        number=_next_number(tx, day, letter),
+        priority=priority,
+        arrived_at=tx.now,
+        machine_key=key or None,
+    )
+    return store.add(tx.session, ticket)
+
+
+def arrive(tx: Transaction, day: Day, ticket: Ticket, **values: Any) -> Ticket:
+    """Give a booking its number."""
+    number = _next_number(tx, day, ticket.line)
+    return store.change(tx.session, ticket, state="waiting", number=number, arrived_at=tx.now, **values)
+
+
+def _next_number(tx: Transaction, day: Day, letter: str) -> str:
+    day.numbers[letter] = day.numbers.get(letter, 0) + 1
+    if day.numbers[letter] > MAX_NUMBER:
+        raise ActionNotAllowed("take_ticket", "full")
+    store.save_counts(tx.session, day)
+    return f"{letter}{day.numbers[letter]:03}"
+
+
+def set_priority(tx: Transaction, number: str, priority: bool) -> None:
+    store.change(tx.session, _lock_number(tx, number), priority=priority)
+
+
+def can_return(tx: Transaction, ticket: Ticket) -> bool:
+    return (
+        ticket.state == "missed" and not ticket.has_returned and tx.now - (ticket.ended_at or tx.now) <= RETURN_WITHIN
+    )
+
+
+def return_ticket(tx: Transaction, number: str) -> None:
+    """Give somebody who has missed their call their place again."""
+    ticket = _lock_number(tx, number)
+    if can_return(tx, ticket):
+        store.change(tx.session, ticket, state="waiting", has_returned=True, counter=None, ended_at=None)
+    elif ticket.state != "waiting":
+        raise ActionNotAllowed("return_ticket", "over")
+
+
+def _lock_number(tx: Transaction, number: str) -> Ticket:
+    day, plain = lock_today(tx, require_clerk(tx)), typed.compact(number).upper()
+    ticket = _find(tx, day, "number", plain[:1] + plain[1:].zfill(3)) if plain.isalnum() else None
+    if ticket is None:
+        raise NotFound("ticket", "")
+    return ticket
+
+
+def _find(tx: Transaction, day: Day, column: str, value: str) -> Ticket | None:
+    columns = store.tickets.c
+    found = store.find(tx.session, columns.hall == day.hall, columns.day == day.day, columns[column] == value)
+    return found[0] if found else None
+
+
+def view(tx: Transaction, ticket: Ticket) -> TicketView:
+    ahead = minutes = 0
+    hall = tx.places.halls.get(ticket.hall)
+    if ticket.state == "waiting" and hall and ticket.line in hall.lines:
+        waiting = store.waiting_beside(tx.session, ticket)
+        order = in_calling_order(waiting, tx.now, store.calls_of(tx.session, hall.code, ticket.day).get(ticket.line, 0))
+        ahead = next((place for place, each in enumerate(order) if each.id == ticket.id), 0)
+        staffed = store.count_staffed(tx.session, hall.code, ticket.day, ticket.line)
+        minutes = math.ceil(
+            ahead
+            * hall.lines[ticket.line]["minutes"]
+            / line_schedule.counters_of(hall, hall.lines[ticket.line], staffed)
+        )
+    return TicketView(
+        id=ticket.id,
+        hall=ticket.hall,
+        line=ticket.line,
+        number=ticket.number,
+        state=ticket.state,
+        counter=ticket.counter,
+        ahead=ahead,
+        minutes=minutes,
+    )

@@ -1,0 +1,149 @@
+"""The tables of tickets (`matters`) and of their histories, and the SQL statements that load and save them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass, fields
+from datetime import date
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
+from services.rating.feedback_tickets.domain import Entry, Ticket
+
+_COLUMNS: Final = tuple(field.name for field in fields(Ticket))
+# in quotation marks, because "window" is a keyword of SQL
+_LISTED: Final = ", ".join(f'"{name}"' for name in _COLUMNS)
+# Python has no infinite date, so tickets without a time limit are sorted by this one, which puts them last
+NEVER: Final = date.max
+
+_ADD = text(f"INSERT INTO matters ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
+_SET = ", ".join(f'"{name}" = :{name}' for name in _COLUMNS if name != "id")
+_SAVE = text(f"UPDATE matters SET {_SET} WHERE id = :id")  # noqa: S608
+_GET = f"SELECT {_LISTED} FROM matters WHERE id = :id"  # noqa: S608
+_LOAD, _LOCK = text(_GET), text(f"{_GET} FOR UPDATE")
+_LOAD_ALL = text(f"SELECT {_LISTED} FROM matters WHERE id = ANY (:ids)")  # noqa: S608
+_ADD_ENTRY = text(
+    "INSERT INTO matter_entries (matter, sequence, at, action, role, department, actor, text)"
+    " VALUES (:matter, :sequence, :at, :action, :role, :department, :actor, :text)"
+)
+_ENTRIES = text(
+    "SELECT sequence, at, action, role, department, actor, text FROM matter_entries"
+    " WHERE matter = :matter ORDER BY sequence"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Work:
+    """The filters for a list of open work: citizens' messages, or rectifications after bad ratings.
+
+    These are the department, the area (`chassis.domain.region_filter`), and the officer to whom the work is assigned
+    (`handler`), if only theirs is requested.
+    """
+
+    kind: str
+    department: str
+    area: str | None = None
+    handler: str | None = None
+
+
+def _open_of(whose: str) -> str:
+    return f"""
+        SELECT {_LISTED} FROM matters
+        WHERE kind = :kind AND {whose} = :department AND closed_at IS NULL AND {in_area()}
+            AND (CAST(:handler AS text) IS NULL OR handler = :handler)
+            AND (coalesce(due_on, 'infinity'), id) > (CAST(:due_on AS date), :after)
+        ORDER BY coalesce(due_on, 'infinity'), id LIMIT :limit
+    """  # noqa: S608 - the names are our own
+
+
+_OPEN, _TO_REVIEW = text(_open_of("department")), text(_open_of("reviewer"))
+_COUNT_OPEN = text(
+    f"""
+    SELECT kind, (
+        SELECT count(*) FROM (
+            SELECT FROM matters WHERE matters.kind = kinds.kind AND department = :department AND closed_at IS NULL
+                AND {in_area()} LIMIT :most
+        ) AS found
+    ) AS count FROM unnest(CAST(:kinds AS text[])) AS kinds (kind)
+    """  # noqa: S608 - the condition is our own
+)
+_OF_ASKER = text(
+    f"""
+    SELECT {_LISTED} FROM matters WHERE asker = :asker AND kind = :kind AND NOT is_anonymous
+        AND (CAST(:before AS timestamptz) IS NULL OR (created_at, id) < (:before, :after))
+    ORDER BY created_at DESC, id DESC LIMIT :limit
+    """  # noqa: S608 - the names are our own
+)
+
+
+def add(session: Session, ticket: Ticket) -> None:
+    session.execute(_ADD, asdict(ticket))
+
+
+def save(session: Session, ticket: Ticket) -> None:
+    session.execute(_SAVE, asdict(ticket))
+
+
+def load(session: Session, ticket_id: str) -> Ticket | None:
+    return _one(session, _LOAD, ticket_id)
+
+
+def load_all(session: Session, ids: Sequence[str]) -> list[Ticket]:
+    return [Ticket(*row) for row in session.execute(_LOAD_ALL, {"ids": list(ids)})]
+
+
+def lock(session: Session, ticket_id: str) -> Ticket | None:
+    return _one(session, _LOCK, ticket_id)
+
+
+def add_entry(session: Session, ticket_id: str, entry: Entry) -> None:
+    session.execute(_ADD_ENTRY, asdict(entry) | {"matter": ticket_id})
+
+
+def list_entries(session: Session, ticket_id: str) -> list[Entry]:
+    return [Entry(*row) for row in session.execute(_ENTRIES, {"matter": ticket_id})]
+
+
+def list_open(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
+    """List the open work of a department, the most urgent first: citizens' messages, or rectifications after bad
+    ratings."""
+    return _page(session, _OPEN, work, after, limit)
+
+
+def count_open(
+    session: Session, kinds: Sequence[str], department: str, area: str | None, max_count: int
+) -> dict[str, int]:
+    """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
+    Counting stops at `max_count`."""
+    values = {"kinds": list(kinds), "department": department, "area": area, "most": max_count}
+    return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
+
+
+def list_to_review(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
+    """List the open rectifications that this department reviews. Other departments carry them out, after bad
+    ratings."""
+    return _page(session, _TO_REVIEW, work, after, limit)
+
+
+def list_of_asker(session: Session, kind: str, asker: str, after: tuple[Any, str] | None, limit: int) -> list[Ticket]:
+    """List the messages that a person has written under their name, or the rectifications that followed their bad
+    ratings. `kind` says which of the two. The newest come first."""
+    before, last = after or (None, "")
+    values = {"kind": kind, "asker": asker, "before": before, "after": last, "limit": limit}
+    return [Ticket(*row) for row in session.execute(_OF_ASKER, values)]
+
+
+def _one(session: Session, statement: Any, ticket_id: str) -> Ticket | None:
+    row = session.execute(statement, {"id": ticket_id}).one_or_none()
+    return None if row is None else Ticket(*row)
+
+
+def _page(session: Session, statement: Any, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
+    due_on, last = after
+    # infinity sorts after every date, and psycopg2 has no value for it
+    position = {"due_on": "infinity" if due_on == NEVER else due_on.isoformat(), "after": last}
+    values = asdict(work) | position | {"limit": limit}
+    return [Ticket(*row) for row in session.execute(statement, values)]

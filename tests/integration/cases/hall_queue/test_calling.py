@@ -1,0 +1,226 @@
+"""Numbers, the calling order, the clerk's pages and the end of a hall's day."""
+
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.job_scheduler import run_due
+from chassis.domain.calendars import published
+from chassis.domain.working_days import LOCAL
+from contracts.actors import Actor
+from contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
+from services.cases import account_merge, personal_data_export
+from services.cases.city import directory
+from services.cases.cross_region.city_directory import Places
+from services.cases.drafts.commands import begin_draft
+from services.cases.hall_queue import counter_actions, line_schedule, retention, store, tickets
+from tests.support.cases.transactions import opened
+from tests.support.gateway.city import set_city
+from tests.support.gateway.counter import ANOTHER, serving
+from tests.support.gateway.fakes import BASE, make_token
+
+HALL = "civic-centre"
+DEMO = directory.for_readers(directory.of_demo())
+PLACES = Places.of(DEMO)
+MONDAY = datetime(2026, 3, 2, 10, tzinfo=LOCAL)
+CLERK = Actor("clerk-1", "hall", roles=("clerk",), hall=HALL, channel="hall")
+KIOSK = Actor("kiosk", "kiosk", scopes=("tickets",), hall=HALL)
+HOLDER = Actor("holder", "web", acr=3)
+
+
+@pytest.fixture
+def do(cases_database):
+    def call(function, *args, actor=CLERK, now=MONDAY):
+        with opened(cases_database, actor=actor, now=now, places=PLACES, calendars=published(None)) as tx:
+            return function(tx, *args)
+
+    call(lambda tx: tx.session.execute(text("TRUNCATE tickets, counters, hall_days, schedule")))
+    call(counter_actions.choose_counter, 1, ["A"])
+    return call
+
+
+def take(do, line="A", **context):
+    return do(tickets.take_ticket, HALL, line, **{"actor": KIOSK} | context)["number"]
+
+
+def book(do, **fields):
+    usual = {
+        "hall": HALL,
+        "line": "A",
+        "day": MONDAY.date(),
+        "state": "booked",
+        "starts_at": MONDAY,
+        "account": "holder",
+    }
+    return do(lambda tx: store.add(tx.session, store.Ticket(**usual | fields)))
+
+
+def call_all(do, clerk=CLERK):
+    called, finishes = [], None
+    while ticket := do(counter_actions.call_next, finishes, actor=clerk):
+        assert do(counter_actions.call_next, finishes, actor=clerk) == ticket
+        called.append(ticket["number"])
+        finishes = ticket["id"]
+    return called
+
+
+@pytest.mark.no_retry
+def test_five_clerks_who_press_twice_call_each_of_200_tickets_once(do):
+    clerks = [replace(CLERK, subject=f"clerk-{number}") for number in range(1, 6)]
+    for number, clerk in enumerate(clerks, 1):
+        do(counter_actions.choose_counter, number, ["A"], actor=clerk)
+    with ThreadPoolExecutor(5) as pool:
+        list(pool.map(lambda _: do(tickets.draw, PLACES.halls[HALL], "A"), range(200)))
+        called = [number for each in pool.map(lambda clerk: call_all(do, clerk), clerks) for number in each]
+    assert sorted(called) == [f"A{number:03}" for number in range(1, 201)]
+    assert {(each.state, each.calls) for each in do(lambda tx: store.find(tx.session))} == {("served", 1)}
+
+
+def test_due_bookings_and_priority_go_first_but_every_third_call_takes_the_longest_wait(do):
+    for _ in range(6):
+        take(do)
+    for number in ("A003", "a4", "Ａ００５", "A006"):
+        do(tickets.set_priority, number, True)
+    book(do, state="waiting", number="A007", arrived_at=MONDAY)
+    assert call_all(do) == ["A007", "A003", "A001", "A004", "A005", "A002", "A006"]
+
+
+def test_slots_follow_make_up_days_the_lunch_break_and_midnight():
+    def times(letter, day):
+        return [
+            f"{at.astimezone(LOCAL):%H:%M}"
+            for at in line_schedule.slots(PLACES.halls[HALL].lines[letter], day, published(None).of("511602"))
+        ]
+
+    assert times("B", date(2026, 2, 28))[11:13] == ["11:45", "13:00"]
+    assert times("B", date(2026, 3, 7)) == times("B", date(2026, 10, 1)) == times("B", date(2099, 3, 2)) == []
+    assert times("A", date(2026, 10, 1))[::95] == ["00:00", "23:45"]
+
+
+def test_numbers_are_issued_in_opening_hours_and_restart_at_midnight_in_china(do):
+    late = MONDAY.replace(hour=23, minute=59)
+    assert [take(do), take(do, now=late), take(do, now=late + timedelta(minutes=1))] == ["A001", "A002", "A001"]
+    assert take(do, "B", now=datetime(2026, 2, 28, 12, 30, tzinfo=LOCAL)) == "B001"
+    with pytest.raises(ActionNotAllowed, match="closed"):
+        take(do, "B", now=late)
+    assert take(do, "B", now=late, actor=CLERK) == "B001"
+    # the demo's first line never closes: on a make-up day, a Sunday, or in a year without a calendar
+    for day in ((2026, 2, 28), (2026, 3, 8), (2027, 1, 1), (2099, 1, 5)):
+        assert take(do, now=datetime(*day, 22, tzinfo=LOCAL)) == "A001"
+
+
+def test_only_the_halls_clerks_and_devices_issue_numbers_and_only_clerks_give_priority(do):
+    for actor in (HOLDER, replace(CLERK, hall=None), replace(KIOSK, hall="other"), replace(KIOSK, scopes=())):
+        with pytest.raises(NotPermitted):
+            take(do, actor=actor)
+    with pytest.raises(NotPermitted):
+        do(tickets.take_ticket, HALL, "A", None, True, actor=KIOSK)
+
+
+def test_a_missed_ticket_returns_once_within_half_an_hour(do):
+    number = take(do)
+    do(counter_actions.call_next, do(counter_actions.call_next, None)["id"], True)
+    with pytest.raises(ActionNotAllowed):
+        do(tickets.return_ticket, number, now=MONDAY + timedelta(minutes=31))
+    do(tickets.return_ticket, number)
+    do(counter_actions.call_next, do(counter_actions.call_next, None)["id"], True)
+    with pytest.raises(ActionNotAllowed):
+        do(tickets.return_ticket, number)
+
+
+def test_a_colleague_takes_a_counter_over_only_on_purpose(do):
+    take(do)
+    ticket, colleague = do(counter_actions.call_next, None), replace(CLERK, subject="clerk-2")
+    with pytest.raises(ActionNotAllowed, match="taken"):
+        do(counter_actions.choose_counter, 1, ["A"], actor=colleague)
+    do(counter_actions.choose_counter, 1, ["A"], True, actor=colleague)
+    assert do(counter_actions.get_queue, actor=colleague)["ticket"] == ticket
+    assert do(counter_actions.get_queue)["counter"] is None
+
+
+def test_tickets_lapse_at_midnight_and_lose_their_account_after_30_days(do, cases_database):
+    book(do)
+    for days, states in ((0, ["booked"]), (1, ["lapsed"]), (29, ["lapsed"]), (30, [])):
+        for name, handler in ((store.DAY_END, retention.end_day), (retention.ANONYMIZE, retention.anonymize_day)):
+            run_due(cases_database, "cases", name, handler, MONDAY + timedelta(days=days))
+        assert [each["state"] for each in do(personal_data_export.get_own_tickets, actor=HOLDER)] == states
+
+
+def test_merged_accounts_keep_the_earlier_booking_and_a_closed_one_keeps_none(do):
+    tuesday = MONDAY + timedelta(days=1)
+    book(do, account="former")
+    book(do, starts_at=tuesday, day=tuesday.date())
+    do(lambda tx: account_merge._merge(tx.session, "former", "holder"))
+    assert [each["state"] for each in do(personal_data_export.get_own_tickets, actor=HOLDER)] == ["booked", "cancelled"]
+    do(personal_data_export.discard_own_drafts, actor=HOLDER)
+    assert {(each.state, each.account) for each in do(lambda tx: store.find(tx.session))} == {("cancelled", None)}
+
+
+class Desk:
+    """A clerk's browser. The gateway calls the real queue, and a fake `identity`."""
+
+    def __init__(self, do):
+        set_city(halls=DEMO["halls"])
+        self.rpc, self.client = serving(**{"identity.prove_presence": {"presence_token": "p"}})
+        self.rpc.answers["identity.get_web_session"]["access_token"] = self._token(sub="clerk-1", roles=["clerk"])
+        for each in (
+            counter_actions.get_queue,
+            counter_actions.choose_counter,
+            counter_actions.call_next,
+            counter_actions.call_again,
+            counter_actions.finish_ticket,
+            counter_actions.begin_serving,
+            tickets.take_ticket,
+        ):
+            self.rpc.answers[f"cases.{each.__name__}"] = lambda *args, each=each: do(
+                each, *args, actor=self.rpc.calls[-1][2]
+            )
+
+    @staticmethod
+    def _token(**claims):
+        return make_token(client_id="hall", channel="hall", hall=HALL, **claims)
+
+    def press(self, action, **fields):
+        sent = {"action": action, "ticket": self.client.cookies.get("onehall_ticket", "")} | fields
+        return self.client.post("/hall/queue", data=sent, headers={"Origin": BASE}, follow_redirects=True)
+
+    def read_card(self, person):
+        self.rpc.answers["identity.open_visit"] = str(uuid.uuid4())
+        self.rpc.answers["identity.get_visit"]["access_token"] = self._token(sub=person, act={"sub": "clerk-1"})
+        return self.client.post("/hall/visits", data={"id_number": ANOTHER}, headers={"Origin": BASE}).headers[
+            "location"
+        ]
+
+
+@pytest.mark.no_retry
+def test_only_the_holders_card_opens_the_draft(do):
+    desk, draft = Desk(do), str(uuid.uuid4())
+    do(begin_draft, draft, "residence-permit", None, actor=HOLDER)
+    book(do, state="waiting", number="A001", draft=draft)
+    assert draft not in desk.press("next").text
+    assert desk.read_card("stranger") == "/hall/visit/"
+    assert desk.read_card("holder") == f"/hall/visit/drafts/{draft}/form"
+    assert do(counter_actions.get_queue)["ticket"]["state"] == "serving"
+    do(lambda tx: tx.session.execute(text("DELETE FROM drafts")))
+    assert desk.read_card("holder") == "/hall/visit/"
+    desk.rpc.answers["cases.begin_serving"] = ServiceUnavailable("cases")
+    assert desk.read_card("holder") == "/hall/visit/"
+
+
+def test_a_clerk_issues_calls_and_transfers_a_number(do):
+    desk = Desk(do)
+    assert desk.press("counter", counter="x", lines="A").status_code == 422
+    assert "3 号窗口" in desk.press("counter", counter="３", lines="A").text
+    for _ in range(2):
+        assert "A001" in desk.press("issue", line="A", key="k").text
+    assert 'href="/hall/visit/message"' in desk.press("next", unsent_at="/hall/visit/message").text
+    assert (do(counter_actions.get_queue)["ticket"], desk.rpc.of("identity.end_visit")) == (None, [])
+    desk.press("next")
+    assert desk.rpc.of("identity.end_visit")
+    assert "已叫 2 次" in desk.press("again").text
+    desk.press("transfer", line="B")
+    assert do(counter_actions.get_queue)["waiting"] == {"B": 1}
