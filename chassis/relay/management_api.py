@@ -33,8 +33,8 @@ class BrokerState:
 
     `queues`, their `arguments` and `bindings` (source, queue, routing key) are up to date. The numbers of messages are
     the last ones that each quorum queue has reported, which it does every 5 s. Both numbers of a queue are from the
-    same moment. A queue that has just started reports 0 at first. For a queue without a majority of its replicas
-    nothing is known (None).
+    same moment. A queue that has just started reports 0 at first. For a queue without a leader, or without a majority
+    of its replicas, nothing is known (None).
 
     `stuck` are queues that do not come up, although their nodes run. Their files are damaged.
     """
@@ -59,8 +59,11 @@ class Management:
         totals = {"disable_stats": "true", "enable_queue_totals": "true"}
         queues = self._get("queues", totals)
         bindings = self._get("bindings", {"columns": "source,destination,routing_key"})
+        # The list of queues may lack those whose leader was on a node that is down (RabbitMQ 3.10). They are not lost:
+        # every queue that exists has a binding to the default exchange
+        existing = dict.fromkeys(binding["destination"] for binding in bindings if not binding["source"])
         return BrokerState(
-            {queue["name"]: _depth(queue) for queue in queues},
+            existing | {queue["name"]: _depth(queue) for queue in queues},
             {queue["name"]: queue["arguments"] for queue in queues},
             frozenset((binding["source"], binding["destination"], binding["routing_key"]) for binding in bindings),
             self._stuck.check(queues, time.monotonic()),

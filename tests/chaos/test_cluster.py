@@ -7,11 +7,13 @@ import uuid
 from contextlib import ExitStack, closing
 
 import httpx2
+import pika
 import psycopg2
 import pytest
 
 from chassis.db.database import Database
 from chassis.messaging import outbox
+from chassis.relay.management_api import Management
 from contracts import topology
 from contracts.actors import SYSTEM
 from contracts.events import CaseClosed, CaseSubmitted
@@ -19,6 +21,7 @@ from tests.chaos.support.cluster import AMQP, MANAGEMENT, SIZE, START_SECONDS, b
 from tests.support.servers.processes import running, wait_until
 
 QUEUE = topology.service_queue("rating", "cases").name
+UNREPLICATED = "unreplicated"
 
 
 def select(url, statement, cases):
@@ -81,10 +84,14 @@ def test_a_killed_node_and_a_network_partition_lose_no_confirmed_event(servers, 
         publishing = stack.enter_context(Publishing(servers.environment["ONEHALL_CASES_DATABASE_URL"]))
         publishing.wait_for_more(20)
         wait_until("every node keeps the queue", lambda: len(queue(management).get("members", ())) == SIZE)
+        declare_unreplicated(urls["AMQP_URI"])
 
         # the first is the one that the balancer has sent the relay to, and leads its queues
         nodes[0].kill()
         publishing.wait_for_more(50)
+        with closing(Management(management, urls["AMQP_URI"])) as api:
+            # a relay that took it for lost would raise an alert and replay the history at each check
+            assert api.poll().queues[UNREPLICATED] is None
         nodes[0].start()
         wait_until("it is back in the cluster", nodes[0].accepts, START_SECONDS)
 
@@ -102,6 +109,13 @@ def test_a_killed_node_and_a_network_partition_lose_no_confirmed_event(servers, 
         invited = select(rating, "SELECT subject FROM outbox WHERE subject = ANY(%s)", publishing.cases)
         assert sorted(invited) == sorted((case,) for case in publishing.cases), "one invitation for each case"
         wait_until("nothing waits and nothing is in hand", lambda: queue(management).get("messages") == 0)
+
+
+def declare_unreplicated(uri):
+    """Declare a queue with one replica, on the first node. It gets no other leader while that node is down."""
+    with closing(pika.BlockingConnection(pika.URLParameters(uri))) as connection:
+        arguments = {"x-queue-type": "quorum", "x-quorum-initial-group-size": 1}
+        connection.channel().queue_declare(UNREPLICATED, durable=True, arguments=arguments)
 
 
 def handled(url, cases):

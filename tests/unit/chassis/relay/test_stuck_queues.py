@@ -58,6 +58,21 @@ def test_a_queue_that_was_down_before_another_relay_led_may_only_be_starting_aga
     assert stuck.check(queues, again + STUCK_SECONDS) == {"one"}
 
 
+def responding(responses: dict[str, str]) -> Management:
+    management = Management("http://broker.example", "amqp://broker.example/%2F")
+    transport = httpx2.MockTransport(
+        lambda request: httpx2.Response(200, text=responses[request.url.path.split("/")[2]])
+    )
+    management._client = httpx2.Client(base_url="http://broker.example", transport=transport)
+    return management
+
+
+def test_a_queue_that_is_not_listed_while_its_node_is_down_is_not_lost() -> None:
+    """`tests/chaos/test_cluster.py` shows this with a real cluster."""
+    bindings = '[{"source": "", "destination": "one", "routing_key": "one"}]'
+    assert responding({"queues": "[]", "bindings": bindings}).poll().queues == {"one": None}
+
+
 def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_running() -> None:
     """This is what RabbitMQ 4.0.5 returns."""
     responses = {
@@ -69,11 +84,7 @@ def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_run
         ]""",
         "bindings": "[]",
     }
-    management = Management("http://broker.example", "amqp://broker.example/%2F")
-    transport = httpx2.MockTransport(
-        lambda request: httpx2.Response(200, text=responses[request.url.path.split("/")[2]])
-    )
-    management._client = httpx2.Client(base_url="http://broker.example", transport=transport)
+    management = responding(responses)
     management._stuck = Mock(check=lambda queues, _: seen_twice(*queues))
     seen = management.poll()
     assert seen.queues == {"one": None, "two": Depth(5, 0)}
