@@ -10,6 +10,7 @@ from pathlib import Path
 import hypothesis
 import pytest
 import trustme
+from hypothesis.internal.conjecture import providers
 
 from chassis.observability import dependency_health
 from onehall.local import broker, database
@@ -38,6 +39,15 @@ broker.ERLANG.append("-rabbit quorum_tick_interval 500")
 STATE = Path(os.environ.get("ONEHALL_STATE", "var"))
 # far from the ports that people use beside the tests. A checkout with a port of its own has other ones here, too
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 7_000
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Keep Hypothesis from drawing the literals of our source, except in a search. Otherwise a change to any module
+    would change the examples of all properties, and each worker would parse all modules. There is no setting for it."""
+    if config.getoption("hypothesis_profile") != "search":
+        patch = pytest.MonkeyPatch()
+        patch.setattr(providers, "is_local_module_file", lambda _path: False)
+        config.add_cleanup(patch.undo)
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> ShardScheduling:
