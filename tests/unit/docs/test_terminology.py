@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
+from chassis.util.yaml_files import read_shipped
 from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.support.repository import ROOT, find_files
 
@@ -66,10 +66,10 @@ def texts_in(content: Any, location: str = "") -> Iterator[tuple[str, str]]:
 def all_texts(language: str) -> Iterator[tuple[str, str]]:
     catalogue = CATALOGUES[language]
     yield from ((f"page {key}", catalogue(key)) for key in sorted(catalogue.keys))
-    messages = yaml.safe_load(Path(f"services/notify/templates/{language}.yaml").read_text("utf-8"))
+    messages = read_shipped(Path(f"services/notify/templates/{language}.yaml"))
     yield from ((f"message {location}", text) for location, text in texts_in(messages))
     for file in ITEMS:
-        for location, text in texts_in(yaml.safe_load(file.read_text("utf-8"))):
+        for location, text in texts_in(read_shipped(file)):
             if location.endswith(f".{language}") or f".{language}." in location:
                 yield f"{file.stem} {location}", text
 

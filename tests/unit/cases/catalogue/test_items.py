@@ -4,6 +4,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from chassis.util.yaml_files import read_shipped
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
 from services.cases import answer_validation, validation
@@ -41,7 +42,7 @@ def codes_of(page):
 
 @pytest.fixture
 def description():
-    return yaml.safe_load((FOLDER / "elderly-card.yaml").read_text(encoding="utf-8"))
+    return read_shipped(FOLDER / "elderly-card.yaml")
 
 
 @pytest.fixture
