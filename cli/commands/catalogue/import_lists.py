@@ -71,7 +71,7 @@ def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
     Forms offer them within seconds. Entries that the file lacks are no longer offered, and cases keep their answers.
     """
     if not re.fullmatch("[a-z0-9][a-z0-9-]{1,62}[a-z0-9]", code):
-        raise click.BadParameter(_say("use 3 to 64 small letters, digits and hyphens"), param_hint="CODE")
+        raise click.BadParameter(_translate("use 3 to 64 small letters, digits and hyphens"), param_hint="CODE")
     try:
         with file.open("rb") as opened:
             entries, errors = _entries_of(_read(opened.read(table_reader.MAX_BYTES + 1)))
@@ -88,13 +88,17 @@ def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
                 )
     except option_list_store.ListsTooLarge:
         refuse(
-            [_say("all lists together may have {limit:,} bytes; shorten this one", limit=option_list_store.MAX_BYTES)]
+            [
+                _translate(
+                    "all lists together may have {limit:,} bytes; shorten this one", limit=option_list_store.MAX_BYTES
+                )
+            ]
         )
     counts = {"count": len(entries), "new": len(change.added), "closed": len(change.closed)}
-    summary = _say("{count:,} entries, {new:,} new, {closed:,} no longer offered", **counts)
+    summary = _translate("{count:,} entries, {new:,} new, {closed:,} no longer offered", **counts)
     click.echo("\n  ".join([f"{code}: {summary}", *change.closed]))
     if not change.is_saved:
-        click.echo(_say("the list was not changed"))
+        click.echo(_translate("the list was not changed"))
 
 
 def _read(content: bytes) -> dict[int, dict[str, str]]:
@@ -109,7 +113,9 @@ def _read(content: bytes) -> dict[int, dict[str, str]]:
         if found and table.is_text:
             break
     if len(found) != 1 or not 0 < len(found[0]) <= MAX_ENTRIES:
-        raise BrokenTable(0, _say("one sheet must have the heading 名称, and 1 to {limit:,} rows", limit=MAX_ENTRIES))
+        raise BrokenTable(
+            0, _translate("one sheet must have the heading 名称, and 1 to {limit:,} rows", limit=MAX_ENTRIES)
+        )
     return found[0]
 
 
@@ -124,7 +130,7 @@ def _cells_of(rows: Iterable[Row], columns: dict[str, int], width: int | None) -
     found = {}
     for line, row in islice((each for each in rows if "".join(each[1]).strip()), MAX_ENTRIES + 1):
         if width and any(row[width:]):
-            raise BrokenTable(line, _say("more cells than headings; put a name with a comma in quotation marks"))
+            raise BrokenTable(line, _translate("more cells than headings; put a name with a comma in quotation marks"))
         texts = {key: typed.text(cells.folded(row[index])) for key, index in columns.items() if index < len(row)}
         found[line] = {key: text for key, text in texts.items() if text}
     return found
@@ -135,19 +141,19 @@ def _entries_of(rows: dict[int, dict[str, str]]) -> tuple[list[ListEntry], list[
     errors, lines = [], dict[str, int]()
     for line, row in rows.items():
         if "zh-Hans" not in row or any(each.startswith("#") or not each.isprintable() for each in row.values()):
-            errors.append((line, _say("the name is missing, or a cell has an error; correct or remove the row")))
+            errors.append((line, _translate("the name is missing, or a cell has an error; correct or remove the row")))
             continue
         if max(map(len, row.values())) > MAX_LENGTH:
-            errors.append((line, _say("a cell has more than {limit} characters; shorten it", limit=MAX_LENGTH)))
+            errors.append((line, _translate("a cell has more than {limit} characters; shorten it", limit=MAX_LENGTH)))
         code = cells.plain_code(row.pop("code", ""))
         for each in filter(None, (row["zh-Hans"], code)):
             first = lines.setdefault(shared_option_lists.search_key(each), line)
             if first != line:
-                errors.append((line, _say("line {line} has {text} too; make them differ", line=first, text=each)))
+                errors.append((line, _translate("line {line} has {text} too; make them differ", line=first, text=each)))
         name = in_all_languages(row)
         entries.append({"name": name, "code": code} if code else {"name": name})
     return entries, errors
 
 
-def _say(english: str, **values: object) -> str:
+def _translate(english: str, **values: object) -> str:
     return translate(english).format(**values)

@@ -52,18 +52,18 @@ class ImportPrinter:
         """Print the ignored columns, and in a dry run how all other columns and their words were read."""
         for table, headings in self._report.headings.items():
             if self._is_dry and headings:
-                self._say("Columns of {table}, with the number of filled cells:", table=table)
+                self._echo("Columns of {table}, with the number of filled cells:", table=table)
                 _print_table(
                     (each.filled, each.text, label_of(each.column) if each.column else self._report.text("ignored"))
                     for each in headings
                 )
             elif ignored := [each.text for each in headings if each.filled and not each.column]:
-                self._say("{table}: ignored columns: {columns}", table=table, columns=", ".join(ignored))
+                self._echo("{table}: ignored columns: {columns}", table=table, columns=", ".join(ignored))
         by_column = defaultdict(list)
         for (column, written, meaning), lines in self._report.readings.items() if self._is_dry else ():
             by_column[column].append((len(lines), written or self._report.text("(not given)"), meaning))
         for column, readings in sorted(by_column.items()):
-            self._say("How {column} was read:", column=label_of(column))
+            self._echo("How {column} was read:", column=label_of(column))
             _print_table(sorted(readings, key=lambda each: -each[0]))
 
     def print_new_entries(self, sources: Sequence[Source], directory: Directory, *, is_declared: bool) -> None:
@@ -95,7 +95,7 @@ class ImportPrinter:
         ]
         self._warn(lacking + warnings)
         if any(not departments.find(code) for code, _ in named):
-            self._say(
+            self._echo(
                 "Add a new department to the directory with this code. If it is there under another"
                 " name, add this spelling to it and import again."
             )
@@ -118,7 +118,7 @@ class ImportPrinter:
         for line, reason in sorted(report.skipped):
             click.echo(f"{line}: skipped: {reason}")
         self._warn([self._at_lines(text, lines) for text, lines in report.warnings.items()])
-        self._say(
+        self._echo(
             "{count:,} services: {new:,} new, {changed:,} changed; {bare:,} without materials,"
             " {unlimited:,} without a time limit.",
             count=len(read.sources),
@@ -128,12 +128,12 @@ class ImportPrinter:
             unlimited=sum(bool(missing_to_open(each)) for each in sources),
         )
         if self._is_dry:
-            self._say(
+            self._echo(
                 "This was a dry run, and nothing was saved. After the import, {count:,} more services can be opened.",
                 count=ready,
             )
         elif ready:
-            self._say(
+            self._echo(
                 "Next, open {count:,} services for filing: `onehall catalogue open --all`, or"
                 " `--department CODE`. Each department needs an officer.",
                 count=ready,
@@ -175,11 +175,11 @@ class ImportPrinter:
     def _warn(self, warnings: Sequence[str]) -> None:
         shown = warnings if self._is_dry else warnings[:_MAX_WARNINGS]
         for each in shown:
-            self._say("warning: {text}", text=each)
+            self._echo("warning: {text}", text=each)
         if len(shown) < len(warnings):
-            self._say("... and {count:,} more; --dry-run shows all", count=len(warnings) - len(shown))
+            self._echo("... and {count:,} more; --dry-run shows all", count=len(warnings) - len(shown))
 
-    def _say(self, template: str, **values: object) -> None:
+    def _echo(self, template: str, **values: object) -> None:
         click.echo(self._report.text(template, **values), err=not self._is_dry)
 
 

@@ -365,7 +365,7 @@ def problems_with(monkeypatch, parts):
         "wrongly_issued_results.find",
         "external_logins.read",
         "places_file.find",
-        "new_platform.find",
+        "initial_setup.find",
         "command.unfinished_upgrade.find",
     ):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])

@@ -27,7 +27,7 @@ FOUND_BY = (
     "doctor/expiries",
     "doctor/places_file",
     "doctor/manual_repairs",
-    "doctor/new_platform",
+    "doctor/initial_setup",
     "common/unfinished_upgrade",
     "doctor/wrongly_issued_results",
     "common/process_status",

@@ -348,12 +348,13 @@ def test_equal_names_are_one_service_only_across_districts():
 
 
 def test_every_message_is_translated_with_its_values():
-    files = [*ROOT.glob("services/cases/catalogue/data_import/*.py"), *ROOT.glob("cli/commands/catalogue_import*.py")]
+    files = [*ROOT.glob("services/cases/catalogue/data_import/*.py"), *ROOT.glob("cli/commands/catalogue/import_*.py")]
     messages = {
         argument.value
         for file in files
         for node in ast.walk(ast.parse(file.read_text()))
-        if isinstance(node, ast.Call) and re.search(r"\b(text|error|skip|warn|_say)$", ast.unparse(node.func))
+        if isinstance(node, ast.Call)
+        and re.search(r"\b(text|error|skip|warn|_echo|_translate)$", ast.unparse(node.func))
         for argument in node.args
         if isinstance(argument, ast.Constant)
     }
