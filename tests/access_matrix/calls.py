@@ -162,10 +162,15 @@ def _read(response: httpx2.Response, known: Parameters) -> Outcome:
     body = response.text if response.is_stream_consumed else ""
     content = OPENER.sub("", f"{headers} {body}").replace(response.headers["x-request-id"], "")
     location = response.headers.get("location", "")
+    return Outcome(response.status_code, _masked(location, known), _masked(content, known))
+
+
+def _masked(text: str, known: Parameters) -> str:
+    """Remove what the caller has sent themselves."""
     for value in known.values():
         if len(value) >= MIN_ID_LENGTH:
-            content, location = content.replace(value, "…"), location.replace(value, "…")
+            text = text.replace(value, "…")
         else:
-            # a short code, such as `birth`, comes back as a path segment in links
-            content = re.sub(rf"(/|%2F){re.escape(value)}(?![\w-])", r"\1…", content)
-    return Outcome(response.status_code, location, content)
+            # a short code, such as `birth`, comes back as a path segment in links and redirects
+            text = re.sub(rf"(/|%2F){re.escape(value)}(?![\w-])", r"\1…", text)
+    return text
