@@ -19,7 +19,9 @@ from tests.chaos.support import load_balancer
 from tests.support.servers.processes import wait_until
 
 SIZE = 3
-START_SECONDS = 180
+START_SECONDS = 600
+"""A node that rejoins under load needs a minute on a quiet machine, and over three on a busy one."""
+
 AMQP, MANAGEMENT = 5672, 15672
 USER, PASSWORD = "onehall", "onehall-cluster"
 
