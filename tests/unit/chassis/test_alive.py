@@ -87,10 +87,12 @@ def test_nothing_is_killed_outside_a_container(url: str, tmp_path: Path, monkeyp
 
 
 IN_A_CONTAINER = ("unshare", "--user", "--map-user=10001", "--pid", "--fork", "--kill-child", "--mount-proc")
-# like Docker's init, it passes on the signal to end, and ends with its process
+# Like Docker's init, it forwards SIGTERM and exits with its child. The child inherits that SIGTERM is ignored: if it
+# did that itself, the signal could come first
 INIT = """
+trap '' TERM
+sleep 60 & hanging=$!
 trap 'kill -TERM "$hanging"' TERM
-"$1" -c 'import signal, time; signal.signal(signal.SIGTERM, signal.SIG_IGN); time.sleep(60)' & hanging=$!
 for late in 1 30; do
     "$1" -c "import sys, time; from pathlib import Path; from chassis import alive
 memory = Path(sys.argv[1]); memory.write_text(str(time.monotonic() - $late))
