@@ -17,9 +17,8 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.reports.findings import aggregation
 from tests.support.cases.transactions import transaction
 from tests.support.checks.recounted_findings import recount
-from tests.support.servers.old_schemas import stored_before
+from tests.support.servers import old_schemas
 
-LATEST = "9999"
 COUNTED = text("SELECT count(*), EXISTS (SELECT FROM findings) AND EXISTS (SELECT FROM finding_figures) FROM cases")
 FOUND = text(
     "SELECT concat_ws('.', to_char(month, 'YYYY-MM'), kind, item, nullif(what, '')),"
@@ -33,8 +32,12 @@ EVENTS_AND_DOCUMENTS = text(
 
 
 @pytest.fixture
-def new_database(servers: Platform, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Database]:
-    yield from stored_before(LATEST, servers, monkeypatch, tmp_path, "cases")
+def new_database(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
+    with old_schemas.new_database(servers, "cases") as url:
+        monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", url)
+        database = Database(url)
+        yield database
+        database.dispose()
 
 
 def test_the_cases_of_a_measurement_fit_into_the_tables(new_database: Database) -> None:

@@ -60,6 +60,16 @@ def composed(servers: Platform, tmp_path: Path) -> Iterator[dict[str, str]]:
     shutil.rmtree(data)
 
 
+@pytest.fixture
+def stub_database_copy(composed: dict[str, str], tmp_path: Path) -> None:
+    """A small archive in place of PostgreSQL's copy, which takes ten seconds to make and verify."""
+    (tmp_path / "pages").write_bytes(os.urandom(100_000))
+    for name, command in (("pg_basebackup", f"tar cz -C {tmp_path} pages"), ("pg_verifybackup", "true")):
+        stub = tmp_path / "bin" / name
+        stub.write_text(f"#!/bin/sh\n{command}\n")
+        stub.chmod(0o755)
+
+
 def script(name: str, folder: Path, environment: dict[str, str]) -> subprocess.CompletedProcess[str]:
     command = ["sh", str(SCRIPTS / name), str(folder)]
     return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120, check=False)
@@ -124,6 +134,7 @@ def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, pa
     assert not list((tmp_path / "broker").iterdir())
 
 
+@pytest.mark.usefixtures("stub_database_copy")
 def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp_path) -> None:
     """`tar` behaves like a slow one here: while it reads, one file is removed, and one is replaced by a smaller one."""
     removed, replaced, kept = papers
@@ -148,6 +159,7 @@ def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp
     assert replaced.name not in copied.stdout
 
 
+@pytest.mark.usefixtures("stub_database_copy")
 def test_restoring_a_truncated_backup_changes_nothing(composed, tmp_path) -> None:
     folder, data = tmp_path / "half", Path(composed["PGDATA"])
     assert script("backup.sh", folder, composed).returncode == 0

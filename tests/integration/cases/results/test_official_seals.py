@@ -1,5 +1,5 @@
 """Electronic seals on results: what the worker that requests them does with each response of a seal service. The
-database is a real one, and the seal service is that of a local platform, which really signs."""
+database is a real one, and the seal service is that of a local platform."""
 
 import asyncio
 import io
@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from threading import Thread
+from uuid import uuid4
 
 import pytest
 from pypdf import PdfReader
@@ -21,7 +22,7 @@ from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
-from onehall.local.fakes import certificate_authority, seal_service
+from onehall.local.fakes import certificate_authority, pdf_signing, seal_service
 from services.cases import commands
 from services.cases.results import abandoned_seals, official_seal_metrics, official_seal_store, official_seals, queries
 from services.cases.results import commands as result_commands
@@ -44,6 +45,20 @@ def authority(tmp_path_factory):
     folder = tmp_path_factory.mktemp("seals")
     certificate_authority.create(folder)
     return folder
+
+
+@pytest.fixture(autouse=True)
+def stub_signatures():
+    """A signature takes half a second, and the worker does not read it. Like a real one, this stub is appended to the
+    document, and differs each time."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(pdf_signing, "seal", lambda document, *_: document + f"\n% seal {uuid4()}\n".encode())
+        yield patch
+
+
+@pytest.fixture
+def real_signatures(stub_signatures):
+    stub_signatures.undo()
 
 
 @pytest.fixture
@@ -123,6 +138,7 @@ def city(cases_database, service, tmp_path):
     return City(cases_database, service, tmp_path / "files")
 
 
+@pytest.mark.usefixtures("real_signatures")
 def test_a_result_is_sealed_when_its_approval_can_no_longer_be_undone_alone(city):
     number = city.approve()
     city.seal()
@@ -578,6 +594,7 @@ def test_a_document_is_sealed_again_when_its_expiry_date_changes(city):
 # The documents themselves
 
 
+@pytest.mark.usefixtures("real_signatures")
 def test_pdf_readers_trust_the_seal_and_detect_a_changed_byte(city, authority, tmp_path):
     number = city.approve()
     city.later = SOON
@@ -592,6 +609,7 @@ def test_pdf_readers_trust_the_seal_and_detect_a_changed_byte(city, authority, t
     assert "Digest Mismatch" in checked(changed, authority, tmp_path)
 
 
+@pytest.mark.usefixtures("real_signatures")
 def test_a_seal_stays_valid_after_the_service_renews_its_certificate(city, authority, tmp_path):
     older, newer = city.approve(), city.approve("elderly-card")
     city.download(older)

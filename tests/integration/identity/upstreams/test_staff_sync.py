@@ -26,6 +26,7 @@ from tests.support.identity.external_login import changes_of
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.identity.offices import OFFICER, RULES, office
 from tests.support.servers.command_line import call_command
+from tests.variants import long
 
 __all__ = ("office",)
 
@@ -234,14 +235,15 @@ def test_staff_need_two_factors_and_the_operator_may_vouch_for_them(office):
 
 
 @pytest.mark.slow
-def test_of_five_thousand_staff_fifty_leave(office):
+@pytest.mark.parametrize(("staying", "leavers"), [(990, 10), long(4_950, 50)])
+def test_only_those_who_leave_a_large_office_cost_statements(office, staying, leavers):
     d = office.driver
-    leaving = [office.hire(2) for _ in range(50)]
+    leaving = [office.hire(2) for _ in range(leavers)]
     added = """
         WITH people AS (
             INSERT INTO accounts (subject, username, name, roles, department, locale, sequence, registered_at)
             SELECT :name || n, :name || n, '王芳', '{officer}', 'civil-affairs', 'zh-Hans', 1, now()
-            FROM generate_series(1, 4950) AS n RETURNING subject
+            FROM generate_series(1, :staying) AS n RETURNING subject
         ), links AS (
             INSERT INTO upstream_links (upstream, their_subject, subject, linked_at, used_at)
             SELECT :name, subject, subject, now(), now() FROM people
@@ -250,8 +252,8 @@ def test_of_five_thousand_staff_fifty_leave(office):
         SELECT subject, :name, '{2}', '{officer}', 'civil-affairs' FROM people
     """
     with d.database.transaction() as session:
-        session.execute(text(added), {"name": office.name})
-    office.server.people |= {f"{office.name}{number}": Colleague("王芳", (2,)) for number in range(1, 4951)}
+        session.execute(text(added), {"name": office.name, "staying": staying})
+    office.server.people |= {f"{office.name}{number}": Colleague("王芳", (2,)) for number in range(1, staying + 1)}
     for _, their_id, _ in leaving:
         del office.server.people[their_id]
     office.requests = 0
@@ -264,7 +266,7 @@ def test_of_five_thousand_staff_fifty_leave(office):
     assert {office.post(account) for account, _, _ in leaving} == {Post()}
     with d.database.transaction() as session:
         left = text("SELECT count(*) FROM office_posts WHERE upstream = :name")
-        assert session.execute(left, {"name": office.name}).scalar_one() == 4_950
+        assert session.execute(left, {"name": office.name}).scalar_one() == staying
         # other tests list accounts
         for table, column in (("office_posts", "subject"), ("upstream_links", "subject"), ("accounts", "subject")):
             session.execute(text(f"DELETE FROM {table} WHERE {column} LIKE :name || '%'"), {"name": office.name})  # noqa: S608
