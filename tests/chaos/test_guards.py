@@ -97,6 +97,7 @@ def mailed_events(ledger, number):
     return [event for (event,) in rows if event.startswith("case.")]
 
 
+@pytest.mark.long
 def test_a_poisoned_event_parks_its_case_only_and_a_redrive_brings_all_of_it_in_order(
     platform, people, ledger, tmp_path
 ):

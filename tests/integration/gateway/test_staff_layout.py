@@ -51,7 +51,13 @@ def showing(browser, gateway, url, width, height):  # noqa: F811
 
 @pytest.mark.parametrize(
     ("width", "height", "text"),
-    [(1280, 720, "usual"), (1366, 650, "usual"), (390, 844, "usual"), (1366, 650, "large"), long(390, 844, "large")],
+    [
+        (1366, 650, "usual"),
+        (390, 844, "usual"),
+        (1366, 650, "large"),
+        long(1280, 720, "usual"),
+        long(390, 844, "large"),
+    ],
 )
 def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, text):  # noqa: F811
     error = InvalidInput([Fault(pointer="/granted/amount", rule="required", value=True)])

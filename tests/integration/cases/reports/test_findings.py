@@ -31,6 +31,7 @@ from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.old_schemas import stored_before
+from tests.variants import long
 
 PLACES = read_places()
 ITEM = "residence-permit"
@@ -516,7 +517,7 @@ def random_histories(office, chance, count):
     )
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [0, long(1), long(2)])
 def test_random_histories_are_counted_as_the_reference_implementation_counts_them(office, seed):
     random_histories(office, random.Random(seed), 60)
     office.count()

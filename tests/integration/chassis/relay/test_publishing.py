@@ -16,6 +16,7 @@ from contracts.envelope import Envelope
 from contracts.events import RatingInvited
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.support.servers.read_only_database import all_sessions_read_only
+from tests.variants import long
 
 pytestmark = pytest.mark.no_retry
 
@@ -171,7 +172,7 @@ def can_open(url: str) -> bool:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("service", "source"), [("rating", "cases"), ("cases", topology.ANSWERS)])
+@pytest.mark.parametrize(("service", "source"), [long("rating", "cases"), ("cases", topology.ANSWERS)])
 def test_a_lost_queue_is_detected_and_recreated(servers, amqp_uri, service, source):
     lost = topology.service_queue(service, source)
     with (

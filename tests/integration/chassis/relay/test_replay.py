@@ -17,6 +17,7 @@ from contracts import topology
 from contracts.filters import EventFilter
 from tests.support.messaging.subscriptions import Subscription, Writer, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
+from tests.variants import long
 
 pytestmark = pytest.mark.no_retry
 
@@ -289,7 +290,7 @@ def test_dead_letters_of_an_earlier_version_stay_where_they_are(servers, subscri
     assert channel.basic_get(subscription.queue.dead)[2] == b"a dead letter"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_events_missed_while_the_relay_was_down_are_sent_when_it_starts(servers, subscription):
     with running(RELAY, servers.environment):
         subscription.go_live()
@@ -362,7 +363,7 @@ def test_a_failed_binding_raises_however_many_follow_it(subscription):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("point", ["replay.published", "replay.bound"])
+@pytest.mark.parametrize("point", ["replay.published", long("replay.bound")])
 def test_a_relay_killed_in_a_replay_leaves_no_gap_and_duplicates_keep_their_id(servers, subscription, tmp_path, point):
     history = subscription.file_history(700)
     subscription.begin(0)
