@@ -6,7 +6,6 @@ knows no secret and serves nobody else. The parent takes only the new file from 
 
 from __future__ import annotations
 
-import asyncio
 import importlib
 import io
 import json
@@ -61,6 +60,9 @@ _POOL = ThreadPoolExecutor(1, thread_name_prefix="pictures")
 
 async def call(task: Task, open_file: Callable[[], IO[bytes]], *arguments: Any) -> bytes | None:
     """Run the task in the subprocess, with the file and the arguments, and return its result. Raise `FileRefused`."""
+    # the subprocess loads this module, too, and asyncio would be a third of its start-up
+    import asyncio
+
     return await asyncio.get_running_loop().run_in_executor(_POOL, _call, task, open_file, arguments)
 
 
