@@ -25,6 +25,9 @@ from gateway.http.head_requests import require_read_only
 from gateway.rpc.calls import Call, Calls
 from gateway.settings import GatewaySettings
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
+from tests.support.gateway.template_cache import cache_templates
+
+cache_templates()
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})
