@@ -28,6 +28,7 @@ from services.notify.service import NotifyService
 from services.rating.service import RatingService
 from tests.contract import public_interface
 from tests.contract.breaking_changes import Comparison
+from tests.support.gateway.api import make_described_gateway
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.repository import ROOT
 
@@ -57,7 +58,7 @@ def released(name):
 
 @pytest.fixture(scope="module")
 def openapi():
-    return make_gateway_client(FakeRpc({})).get("/api/openapi.json").json()
+    return make_described_gateway(FakeRpc()).get("/api/openapi.json").json()
 
 
 @pytest.mark.parametrize("release", API)

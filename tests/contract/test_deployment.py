@@ -510,9 +510,9 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
     for made in ("gateway/static/build", "gateway/fonts/build"):
-        # set-up has made these files. They are copied, and are newer than their sources, so the build does not make
-        # them again
-        shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=shutil.copyfile)
+        # set-up has made these files. Their stand-ins are newer than their sources, so the build does not make them
+        # again. They are empty, because compressing the fonts would take most of the time
+        shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=lambda _, to: Path(to).touch())
     # all that the image's build gets of a repository
     (tmp_path / "source" / ".git").mkdir()
     (tmp_path / "source" / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from functools import cache
 from typing import Any
 
 import httpx2
@@ -16,13 +15,13 @@ from services.cases.settings import CasesSettings
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
-from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client
+from tests.support.gateway.api import describe
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer
 
 
-@cache
 def api_document() -> dict[str, Any]:
     """Return the API's description. It takes long to write, and is the same for every gateway with these settings."""
-    return make_gateway_client(FakeRpc()).app.openapi()
+    return describe()
 
 
 class Calls(FakeRpc):

@@ -152,9 +152,9 @@ def test_every_key_that_is_used_exists() -> None:
 
 
 def test_no_key_is_unused() -> None:
-    text = sources()
+    quoted = set(sources().split('"'))
     fixed = {key for key in CATALOGUES[DEFAULT].keys if not key.startswith(KEY_PREFIXES)}
-    assert {key for key in fixed if f'"{key}"' not in text} == set()
+    assert fixed - quoted == set()
 
 
 def test_every_staff_override_has_a_base_key() -> None:

@@ -11,6 +11,7 @@ from contracts import errors
 from contracts.errors import ERROR_OF_PATH
 from gateway.problems import PROBLEM_OF_ERROR, pointer, problem_of
 from gateway.rpc import InternalError
+from tests.support.gateway.api import make_described_gateway
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 
 FIELD_ERROR = {"pointer": "/form/id_number", "rule": "format", "value": "citizen-id"}
@@ -161,7 +162,7 @@ def test_errors_in_a_union_body_point_to_the_fields() -> None:
 
 
 def test_log_has_the_route_template_and_no_path_parameters(caplog: pytest.LogCaptureFixture) -> None:
-    client = make_gateway_client(FakeRpc({"cases.get_case": errors.NotFound("case", "")}))
+    client = make_described_gateway(FakeRpc({"cases.get_case": errors.NotFound("case", "")}))
     with caplog.at_level("INFO"):
         for path in ("/api/v1/cases/11010519491231002X", "/api/v1/case/11010519491231002X", "/api/openapi.json"):
             client.get(path, headers=bearer())

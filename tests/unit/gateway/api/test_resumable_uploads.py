@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.gateway.api import make_described_gateway
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 UPLOAD = "/api/v1/uploads/8f1c0c80-0000-4000-8000-000000000000"
@@ -24,7 +25,7 @@ def test_error_responses_have_the_tus_resumable_header(method, address, version,
 
 
 def test_options_and_other_routes_have_no_tus_resumable_header():
-    client = make_gateway_client(FakeRpc({}))
+    client = make_described_gateway(FakeRpc())
     response = client.request("OPTIONS", "/api/v1/uploads")
     assert ("Tus-Resumable" in response.headers, response.headers["Tus-Version"]) == (False, "1.0.0")
     assert "Tus-Resumable" not in client.get("/api/openapi.json").headers

@@ -16,7 +16,9 @@ from typing import Any, Final, cast
 
 import pytest
 from fastapi import Request
-from jinja2 import Environment, Undefined, meta, nodes
+from jinja2 import Environment, Undefined, nodes
+from jinja2.runtime import Context
+from jinja2.utils import missing
 from jinja2.visitor import NodeTransformer
 from starlette.datastructures import FormData
 
@@ -112,18 +114,23 @@ def _row(target: nodes.Tuple) -> nodes.Tuple:
     return nodes.Tuple([nodes.Name("anything", "load") for _ in target.items], "load")
 
 
+class AnyName(Context):
+    def resolve_or_missing(self, key: str) -> Any:
+        found = super().resolve_or_missing(key)
+        return ANYTHING if found is missing else found
+
+
 class Everything(Environment):
     """Renders templates with `Anything` as every value."""
 
+    context_class = AnyName
+
     def __init__(self) -> None:
         usual = TEMPLATES["en"]
-        super().__init__(loader=usual.loader, autoescape=True, trim_blocks=True, lstrip_blocks=True)
+        super().__init__(loader=usual.loader, autoescape=True, trim_blocks=True, lstrip_blocks=True, optimized=False)
         assert self.loader is not None
         self.sources = {name: self.loader.get_source(self, name)[0] for name in self.loader.list_templates()}
-        names = {
-            name for source in self.sources.values() for name in meta.find_undeclared_variables(self.parse(source))
-        }
-        self.globals |= dict.fromkeys((*names, "anything"), ANYTHING) | {"range": lambda *_: [1]}
+        self.globals["range"] = lambda *_: [1]
         of_lists = {"selectattr", "rejectattr", "tojson", "urlencode", "round"}
         self.filters |= dict.fromkeys(of_lists, lambda *_, **__: ANYTHING)
 

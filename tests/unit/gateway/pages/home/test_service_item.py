@@ -16,6 +16,7 @@ from gateway.pages.home.procedure_diagram import limit_in_words
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation.item_rules import _ITEM_SCHEMA
 from services.cases.catalogue.yaml_loader import shipped
+from tests.support.gateway.api import describe
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
@@ -78,7 +79,7 @@ def test_the_api_gives_the_whole_item() -> None:
 @pytest.mark.slow
 def test_the_api_describes_every_part_of_an_item() -> None:
     """If somebody adds a part to the schema that items are checked with, the API's description must have it, too."""
-    described = make_gateway_client(FakeRpc({})).app.openapi()["components"]["schemas"]
+    described = describe()["components"]["schemas"]
     schema = yaml.safe_load(_ITEM_SCHEMA.read_text(encoding="utf-8"))["properties"]
     assert {*described["Item"]["properties"]} == {
         *schema,
