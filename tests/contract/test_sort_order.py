@@ -88,6 +88,7 @@ def _name(column: str) -> str:
     return _DIRECTION.sub("", column).strip().rpartition(".")[2].strip("\"'")
 
 
+@pytest.mark.slow
 def test_every_order_ends_with_a_key_column() -> None:
     keys = key_columns()
     found = [

@@ -25,6 +25,7 @@ def departments(platform):
     return play_departments(platform.environment["ONEHALL_BASE_URL"])
 
 
+@pytest.mark.slow
 def test_three_departments_work_side_by_side_and_one_refusal_hides_nothing(departments):
     birth, _ = departments
     states = {part["item"]: part["state"] for part in birth.whole["parts"]}
@@ -35,6 +36,7 @@ def test_three_departments_work_side_by_side_and_one_refusal_hides_nothing(depar
     assert len(birth.files[INSURANCE]) == 1
 
 
+@pytest.mark.slow
 def test_the_trail_of_two_regions_says_who_passed_what_to_whom(departments):
     _, abroad = departments
     there, back = ("chengdu-centre", "civil-affairs"), ("civil-affairs", "chengdu-centre")

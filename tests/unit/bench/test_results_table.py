@@ -28,6 +28,7 @@ def test_failing_benchmark_is_reported_as_a_row_and_the_rest_still_run(capsys: p
     assert table.has_failures
 
 
+@pytest.mark.slow
 def test_hanging_benchmark_times_out(capsys: pytest.CaptureFixture[str]) -> None:
     def wait() -> Iterator[Result]:
         threading.Event().wait()

@@ -467,6 +467,7 @@ def test_whoever_is_also_an_officer_elsewhere_is_only_a_clerk_here():
     assert "release" in actions.allowed_actions(OFFICER, replace(free, assignee="erin"), PROCEDURE)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 1_000), max_size=20))
 def test_every_allowed_action_succeeds_and_preserves_the_invariants(choices):

@@ -85,6 +85,7 @@ def test_comparison_is_reflexive_and_ignores_spacing_and_case(entered: str, meth
     assert is_same(entered, f"  {entered.upper().lower()}\u3000", method, to_simplified)
 
 
+@pytest.mark.slow
 @given(
     form=st.dictionaries(st.sampled_from("abcd"), VALUES),
     evidence=st.dictionaries(st.sampled_from("wxyz"), VALUES),

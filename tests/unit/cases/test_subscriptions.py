@@ -172,6 +172,7 @@ def test_filter_with_too_many_patterns_is_rejected():
     assert refused(filters.require_filter, parts, many) == [("/filter", "maxPatterns")]
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_what_passes_the_filter_in_the_catalogue_is_what_the_broker_routes(data):
     """Our own code and the topic exchange interpret a filter in the same way."""

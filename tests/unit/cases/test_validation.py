@@ -105,6 +105,7 @@ ANY_JSON = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(ANY_JSON | st.dictionaries(st.sampled_from(sorted(SCHEMA["properties"])), ANY_JSON))
 def test_any_form_is_accepted_or_rejected_with_serializable_errors(form):
     if VALIDATOR.is_valid(form):

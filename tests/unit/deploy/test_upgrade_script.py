@@ -79,7 +79,9 @@ def test_running_migration_is_not_interrupted(asked: Path) -> None:
     assert lines[:deleted].count("sleep") == 3
 
 
-@pytest.mark.parametrize(("state", "polls", "attempts"), [("Failed", 2, 3), ("", 0, 180)])
+@pytest.mark.parametrize(
+    ("state", "polls", "attempts"), [("Failed", 2, 3), pytest.param("", 0, 180, marks=pytest.mark.slow)]
+)
 def test_it_stops_if_the_databases_cannot_be_migrated(
     asked: Path, monkeypatch: pytest.MonkeyPatch, state: str, polls: int, attempts: int
 ) -> None:

@@ -104,6 +104,7 @@ def modules() -> dict[str, ast.Module]:
     return {str(path.relative_to(ROOT)): ast.parse(path.read_text()) for path in files}
 
 
+@pytest.mark.slow
 @rules
 def test_end_to_end_tests_follow_the_rule(rule: Rule) -> None:
     assert modules()

@@ -105,6 +105,7 @@ def test_a_hash_costs_what_owasp_asks_for():
     assert password_hashing.hasher.time_cost >= 2
 
 
+@pytest.mark.slow
 def test_unknown_user_costs_as_many_hashes_as_a_known_one(monkeypatch):
     assert not password_hashing.needs_rehash(password_hashing.DUMMY_HASH)
     hasher = Mock(wraps=password_hashing.hasher)

@@ -76,6 +76,7 @@ def test_name_is_html_escaped() -> None:
 STRANGE = st.text() | st.text(alphabet="<>&\"'/=?_-\r\n\t ahtps:\x00\x0b\x85\u2028\u202e\U0001f600") | st.just(LINK)
 
 
+@pytest.mark.slow
 @given(st.lists(STRANGE, max_size=5).map("\n".join), STRANGE, st.sampled_from(LOCALES))
 def test_any_text_arrives_in_both_parts_and_is_the_same_at_each_attempt(body: str, subject: str, locale: str) -> None:
     def mail() -> bytes:

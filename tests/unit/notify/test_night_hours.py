@@ -108,6 +108,7 @@ def test_longer_quiet_hours_of_a_person_count_for_what_they_may_put_off() -> Non
     assert waits(claim("case.lapsed", now, quiet=quiet), now) == (at("08:00"), NIGHT)
 
 
+@pytest.mark.slow
 @given(st.times(), st.times(), st.times(), st.sampled_from(["mail", "sms", "digest-mail"]))
 def test_all_quiet_hours_end_even_those_of_whoever_sleeps_by_day(
     begins: time, ends: time, clock: time, channel: str

@@ -136,6 +136,7 @@ def test_source_that_does_not_have_the_document_is_an_error(source, document_kin
     assert "wrong source" in str(error)
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.lists(st.lists(st.integers(0, 9), min_size=1, max_size=3, unique=True), max_size=3), min_size=1, max_size=10
@@ -214,6 +215,7 @@ def count_calls(items):
     return calls
 
 
+@pytest.mark.long
 def test_cycles_of_two_to_six_are_reported_in_full_among_ten_thousand_items():
     rings = [each for length in range(2, 7) for each in ring(length, f"ring{length}")]
     found = {error.item: path_of(error)[::2] for error in errors_of([*rings, *crossed(10_000 - len(rings))])}
@@ -225,6 +227,7 @@ def test_cycles_of_two_to_six_are_reported_in_full_among_ten_thousand_items():
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("make", [crossed, chain, ring, lambda count: [*ring(count // 2), *crossed(count // 2)]])
 def test_check_scales_linearly(make):
     """The work of the check grows only as fast as the catalogue."""

@@ -360,6 +360,7 @@ def as_open_document(*tables):
     return file.getvalue()
 
 
+@pytest.mark.slow
 def test_libreoffice_workbook_is_read():
     def cell(text):
         # the text that is shown for a number may be rounded

@@ -61,10 +61,12 @@ def load(tmp_path):
     return load_changed
 
 
+@pytest.mark.slow
 def test_fast_loader_reads_the_same_items():
     assert yaml_loader.read_shipped() == yaml_loader.read_folder()
 
 
+@pytest.mark.slow
 def test_an_item_that_changes_gets_a_higher_version():
     """A platform ignores a change of an item if it has already published the same version."""
     golden = json.loads((ROOT / "tests/unit/cases/catalogue/published_items.json").read_text(encoding="utf-8"))

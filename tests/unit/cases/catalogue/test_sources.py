@@ -166,6 +166,7 @@ def test_a_list_of_document_names_is_told_to_have_codes(check):
     assert "`code: name`" in error.reason
 
 
+@pytest.mark.slow
 def test_the_command_prints_no_warnings_of_libraries():
     done = subprocess.run([sys.executable, "-m", "cli", "catalogue", "--help"], capture_output=True, check=True)
     assert done.stderr == b""

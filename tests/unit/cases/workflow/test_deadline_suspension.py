@@ -9,6 +9,7 @@ from __future__ import annotations
 from datetime import UTC, date, datetime, timedelta, timezone
 from typing import Any
 
+import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
@@ -217,7 +218,7 @@ class Waiting(RuleBasedStateMachine):
 
 
 Waiting.TestCase.settings = settings(stateful_step_count=25, deadline=None)
-TestWaiting = Waiting.TestCase
+TestWaiting = pytest.mark.slow(Waiting.TestCase)
 
 
 def test_late_case_stays_late_if_its_first_days_are_declared_days_off() -> None:

@@ -64,6 +64,7 @@ def test_count_days_is_the_inverse_of_add_days(calendar, start, count):
 PAUSES = st.lists(st.tuples(st.integers(0, 20), st.integers(0, 30)), max_size=6)
 
 
+@pytest.mark.slow
 @given(calendars, days, st.sampled_from([WORKING, CALENDAR]), st.integers(1, 30), PAUSES)
 def test_remaining_days_survive_any_number_of_suspensions(calendar, start, unit, limit, pauses):
     procedure = replace(PROCEDURE, unit=unit, promised_days=limit, statutory_days=limit + 10)

@@ -45,6 +45,7 @@ def test_days_hours_and_prices_are_left() -> None:
     assert [each.text for each in mask(texts)] == texts
 
 
+@pytest.mark.slow
 def test_a_day_of_birth_is_hidden_and_other_days_are_left() -> None:
     shown = {
         "我是1958年3月12日的，查不到": "我是**的，查不到",
@@ -60,6 +61,7 @@ def test_a_day_of_birth_is_hidden_and_other_days_are_left() -> None:
     assert {text: masked.text for text, masked in zip(shown, mask(list(shown)), strict=True)} == shown
 
 
+@pytest.mark.slow
 def test_the_number_of_a_house_or_flat_is_hidden() -> None:
     addresses = (
         "建设路二段15号附3号",

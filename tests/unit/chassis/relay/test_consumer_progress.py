@@ -1,5 +1,6 @@
 """The relay never believes that a queue has handled an event which is still waiting."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -91,6 +92,7 @@ def test_backlog_without_a_consumer_never_counts_as_handled():
     assert poll(handled, QueueCounts(ready=10), 3 * WORK_SECONDS // POLL_SECONDS, first=1000) is None
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(st.lists(st.tuples(st.integers(0, 3), st.integers(0, 8)), min_size=40, max_size=400), st.integers(1, 3))
 def test_counting_back_from_a_mark_finds_every_event_that_waits(steps, lag):

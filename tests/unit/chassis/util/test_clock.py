@@ -117,6 +117,7 @@ THIS_MACHINE = {"chassis/util/clock.py", "chassis/observability/statusz.py", "ch
 """These files ask for what this machine's clock shows, right or wrong."""
 
 
+@pytest.mark.slow
 def test_no_module_reads_the_system_clock_directly() -> None:
     asking = re.compile(r"datetime\.now\(|\btime\.time\b|\.today\(\)|\.utcnow\(")
     found = {

@@ -339,6 +339,7 @@ def test_integer_query_parameters_are_parsed_strictly(written: str) -> None:
     assert checked
 
 
+@pytest.mark.slow
 @pytest.mark.bad_input("an unknown parameter, or two values of a single-valued one")
 def test_unknown_query_parameter_is_422_on_every_route() -> None:
     client = make_gateway_client(FakeRpc())

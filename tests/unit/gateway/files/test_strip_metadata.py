@@ -50,6 +50,7 @@ def test_only_pixels_drops_all_metadata_and_applies_the_orientation(kind):
         assert abs(top - bottom) < 20
 
 
+@pytest.mark.slow
 def test_a_large_picture_becomes_smaller_and_a_transparent_one_white():
     file = io.BytesIO()
     Image.new("RGBA", (3000, 1000), (0, 0, 0, 0)).save(file, "PNG")

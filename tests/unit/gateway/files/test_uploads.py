@@ -341,6 +341,7 @@ def test_zip_bomb_is_detected_with_little_memory(bomb: bytes) -> None:
         tracemalloc.stop()
 
 
+@pytest.mark.slow
 def test_a_file_is_streamed_and_never_in_memory(store: FileStore) -> None:
     """The file is uploaded, checked and downloaded. At any time, at most an eighth of the largest file is in memory."""
     piece = bytes(64 * 1024)

@@ -115,6 +115,7 @@ def test_each_sheet_has_its_own_columns() -> None:
     assert [list(sheet.values)[1] for sheet in book] == [(1,), ("x", 2)]
 
 
+@pytest.mark.slow
 def test_a_short_workbook_does_not_wait_for_long_ones() -> None:
     more, begun = asyncio.Event(), asyncio.Semaphore(0)
 

@@ -33,6 +33,7 @@ def test_head_has_the_status_and_headers_of_get_without_the_body(path):
     assert "set-cookie" not in head.headers
 
 
+@pytest.mark.slow
 def test_every_get_route_allows_head():
     client = make_gateway_client(FakeRpc())
     for route in ROUTE_INDEX.routes:

@@ -3,6 +3,7 @@
 import inspect
 import re
 
+import pytest
 from starlette.routing import Match
 
 from gateway.app import ROUTE_INDEX
@@ -19,6 +20,7 @@ def _first_of_all(scope):
     return next(route for route in ROUTE_INDEX.routes if route.matches(scope)[0] is Match.FULL)
 
 
+@pytest.mark.slow
 def test_each_path_is_routed_to_the_first_matching_route():
     for route in ROUTE_INDEX.routes:
         for method in route.methods:

@@ -25,6 +25,7 @@ def pages() -> list[tuple[str, str]]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.attack("clickjacking")
 def test_no_page_is_framed() -> None:
     def request(method: str, path: str):

@@ -32,6 +32,7 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
     return rpc, gateway
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", [f"{PAGES}/1", f"/documents/{ID}/small"])
 @pytest.mark.parametrize(
     ("content", "media_type"), [(pdf(RED, RED, RED), "application/pdf"), (sample_files.picture("JPEG"), "image/jpeg")]
@@ -50,6 +51,7 @@ def test_browsers_do_not_cache_previews_and_each_access_is_logged(
     assert rpc.of("cases.get_attachment") == [(ID,), (ID,)]
 
 
+@pytest.mark.slow
 def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
     _, gateway = holding(pdf(RED, GREEN), "application/pdf")
     drawn: list[tuple[Any, ...]] = []
@@ -116,6 +118,7 @@ def test_unsupported_file_type_has_no_preview() -> None:
         assert gateway.get(path).status_code == 404
 
 
+@pytest.mark.slow
 def test_unreadable_file_returns_422() -> None:
     _, gateway = holding(b"%PDF-1.7 and nothing else", "application/pdf")
     for path in (PAGES, f"{PAGES}/1"):

@@ -71,6 +71,7 @@ def test_open_messages_have_the_local_time_and_no_text() -> None:
     assert "Where?" not in str(row)
 
 
+@pytest.mark.slow
 def test_the_texts_of_a_group_stay_texts_and_only_those_with_a_name_have_a_day() -> None:
     day = datetime.fromisoformat("2026-11-03")
     named = TOPIC_RATING | {"case": "0012", "day": "2026-11-03"}

@@ -56,6 +56,7 @@ def test_every_shipped_item_is_drawn_whole(code: str, language: str) -> None:
     require_whole(shipped().get(code).description, language)
 
 
+@pytest.mark.slow
 @given(st.data())
 @settings(max_examples=60, deadline=None)
 def test_any_procedure_is_drawn_whole(data: st.DataObject) -> None:

@@ -96,6 +96,7 @@ def test_too_long_a_paste_adds_nothing_and_stays_in_its_box(drafts):
     assert (drafts.revision, page.values["more:paste"][0].count("名称")) == (0, MAX_PASTED + 1)
 
 
+@pytest.mark.slow
 def test_the_largest_form_fits_into_a_post():
     drafts = Drafts(asks={f"第{n}组": {f"a{n}": "名称", f"b{n}": "位置"} for n in range(29)})
     page = drafts.open("questions").paste("more", "名称\n" * MAX_PASTED)

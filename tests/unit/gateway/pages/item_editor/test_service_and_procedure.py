@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from services.cases.catalogue.source.compiler import compile_source
 from tests.support.gateway.item_editor import Drafts
 
@@ -54,6 +56,7 @@ def test_a_condition_on_the_age_asks_for_the_birthday() -> None:
     assert drafts.errors == []
 
 
+@pytest.mark.slow
 def test_a_district_differs_only_in_what_is_entered() -> None:
     drafts = Drafts(fee=20)
     drafts.open("service").send({"districts.add": "511603"})

@@ -55,6 +55,7 @@ def assert_times_out(page: Any) -> None:
     assert page.headers["cache-control"] == "no-store", "the browser's back button must not show the page again"
 
 
+@pytest.mark.slow
 @pytest.mark.attack("the next person at a kiosk finds the last one's session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("cases"), InternalError("cases"), NotFound("case")])
 def test_every_kiosk_route_times_out_whatever_fails(error: Exception) -> None:

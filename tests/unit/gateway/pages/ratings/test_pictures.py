@@ -65,6 +65,7 @@ def post(gateway, path, fields, files=()):
     return gateway.post(path, files=[*typed, *files], headers=ENGLISH)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("score", ["1", "5"])
 def test_pictures_are_accepted_with_any_score_and_stripped_of_metadata(rpc, score):
     gateway = open_client(rpc)
@@ -98,6 +99,7 @@ def test_uploaded_pictures_survive_a_validation_error(rpc):
     assert content["pictures"] == IDS[:1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "expected"),
     [
@@ -118,6 +120,7 @@ def test_picture_uploads_are_rate_limited(rpc):
     assert "in 2 minutes" in post(open_client(rpc), "/rate", FORM, photos("JPEG")).text
 
 
+@pytest.mark.slow
 def test_a_message_and_a_further_question_have_pictures(rpc):
     gateway = open_client(rpc, is_signed_in=True)
     form = {"kind": "report", "text": "The lamp is broken.", "key": "k"}

@@ -94,6 +94,7 @@ def test_invisible_and_control_characters_do_not_break_the_pdf(written, printed)
     assert made(REFUSED | {"reason": written}) == made(REFUSED | {"reason": printed})
 
 
+@pytest.mark.slow
 def test_many_characters_without_a_glyph_need_few_compile_attempts(monkeypatch):
     attempts = []
     compiled = pdf._compile
@@ -196,6 +197,7 @@ def test_failed_rendering_records_no_download(monkeypatch):
     assert not rpc.of("cases.note_result_download")
 
 
+@pytest.mark.slow
 def test_certificate_with_a_damaged_photo_returns_409_with_advice() -> None:
     """Previous releases accepted such photos."""
     part, damaged = part_name(0), damaged_photo()
