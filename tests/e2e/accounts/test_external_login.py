@@ -20,6 +20,7 @@ from tests.support.servers.command_line import call_command
 from tests.support.servers.oidc_provider import free_issuer, new_person, running
 from tests.support.servers.processes import wait_until
 from tests.support.servers.third_party_clients import REDIRECT_URI, play
+from tests.variants import long
 
 LABELS = ("--label", "zh-Hans=省网", "--label", "zh-Hant=省網", "--label", "en=the province")
 
@@ -107,7 +108,7 @@ def browser() -> Iterator[httpx2.Client]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("algorithm", "clock"), [("RS256", 600), ("ES256", -600)])
+@pytest.mark.parametrize(("algorithm", "clock"), [("RS256", 600), long("ES256", -600)])
 def test_a_first_external_sign_in_takes_two_clicks_and_ends_at_the_requested_page(city, browser, algorithm, clock):
     person = new_person()
     with running(city.issuer, city.base, city.name, person, algorithm, clock):

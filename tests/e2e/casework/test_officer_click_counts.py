@@ -11,15 +11,26 @@ from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import DOCUMENTS, OFFICER, clear, decide, file_case
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.id_numbers import new_credit_code
-from tests.variants import browser_variants, variants_with_and_without_scripts, with_scripts
+from tests.variants import browser_variants, with_scripts
 
 pytestmark = pytest.mark.slow
 
 
+def test_three_cases_take_four_pages_and_four_clicks(browser, base, people):  # noqa: F811
+    decisions = ["approved", "correction-requested", "refused"]
+    assert decide_in_a_row(browser, base, people, decisions, "zh-Hans", scripts=True) == (4, 4, 2)
+
+
+@pytest.mark.long
 @browser_variants
 def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, language, scripts):  # noqa: F811
-    clear(people)
     decisions = ["approved"] * 6 + ["correction-requested"] * 3 + ["refused"]
+    assert decide_in_a_row(browser, base, people, decisions, language, scripts=scripts) == (11, 11, 7)
+
+
+def decide_in_a_row(browser, base, people, decisions, language, *, scripts):  # noqa: F811
+    """File a case for each decision, and let an officer decide them. Return the pages, clicks and typed fields."""
+    clear(people)
     numbers = [file_case(people, DOCUMENTS if each != "correction-requested" else DOCUMENTS[:1]) for each in decisions]
     with visiting(browser, base, language, scripts=scripts) as officer:
         open_signed_in(officer, "/login/start", OFFICER)
@@ -45,13 +56,13 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
                 expect(officer.locator(".oh-done")).to_contain_text(
                     words_of(officer).office_word("event", f"case.{decision}")
                 )
-        assert (pages, clicks, typed) == (11, 11, 7)
         expect(officer).to_have_url(re.compile(rf"{re.escape(base)}/work(\?|$)"))
     for number, decision in zip(numbers, decisions, strict=True):
         assert f"case.{decision}" in [entry["event"] for entry in people.history(number)]
+    return pages, clicks, typed
 
 
-@variants_with_and_without_scripts
+@browser_variants
 def test_documents_are_rotated_and_zoomed_on_the_case_page(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people, pages=3)
     with visiting(browser, base, language, scripts=scripts) as officer:

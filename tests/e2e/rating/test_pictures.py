@@ -32,8 +32,8 @@ def sizes_of_pictures(page, within):
 @pytest.mark.parametrize(
     ("score", "rated", "scripts"),
     [
-        ("1", "rating", False),
         ("4", "encounters/1/rating", True),
+        long("1", "rating", False),
         long("1", "rating", True),
         long("4", "encounters/1/rating", False),
         long("5", "rating", False),
