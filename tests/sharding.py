@@ -14,7 +14,7 @@ from typing import Any
 
 from xdist.scheduler import LoadScopeScheduling
 
-SECONDS_PER_TEST = {"integration": 0.2, "chaos": 20.0, "e2e": 1.9}
+SECONDS_PER_TEST = {"integration": 0.28, "chaos": 30.0, "e2e": 2.8}
 """The folders whose tests share servers, in the order in which they are divided, and what an average test takes there.
 Only the ratios matter. `.ci/run` prints the times."""
 
