@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import hypothesis
@@ -54,13 +54,18 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> ShardSche
     return ShardScheduling(config, log)
 
 
-@pytest.hookimpl(trylast=True)
-def pytest_collection_finish() -> None:
-    """Exclude the collected tests from garbage collection. There are thousands of them, and searching them again and
-    again took half of the time."""
-    gc.freeze()
-    # without this Python still counts them, and looks for other garbage, such as open connections, far too rarely
-    gc.collect()
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Exclude the collected tests from garbage collection, from the start. There are thousands of them, and searching
+    them again and again took half of the time."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
+        # without this Python still counts them, and looks for other garbage, such as open connections, far too rarely
+        gc.collect()
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -115,13 +120,14 @@ def webhook_ca_file(webhook_ca: trustme.CA, tmp_path_factory: pytest.TempPathFac
 
 
 @pytest.fixture(scope="session")
-def platform(webhook_ca_file: Path, worker: int) -> Iterator[Platform]:
-    """The whole platform, with two replicas of each service. When it sends events to webhooks, it trusts the CA of the
-    tests."""
+def platform(webhook_ca_file: Path, worker: int, pytestconfig: pytest.Config) -> Iterator[Platform]:
+    """The whole platform, with two replicas of each service. The quick tests get one, which starts sooner. When it
+    sends events to webhooks, it trusts the CA of the tests."""
+    folder, replicas = STATE / f"test-platform-{worker}", 1 if pytestconfig.getoption("quick") else 2
     with pytest.MonkeyPatch.context() as settings:
         for name, value in {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), **push_service.SETTINGS}.items():
             settings.setenv(name, value)
-        with fresh(STATE / f"test-platform-{worker}", PORT + 50 + 4 * worker, replicas=2, poll_scale=0.2) as platform:
+        with fresh(folder, PORT + 50 + 4 * worker, replicas=replicas, poll_scale=0.2) as platform:
             settings.undo()  # the platform has read them
             # offices set these variables. The platform must ignore them here, because it talks only to this machine
             for name in ("http_proxy", "https_proxy", "ALL_PROXY"):
