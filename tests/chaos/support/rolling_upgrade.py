@@ -136,6 +136,8 @@ class Rolling:
         self._replicas: defaultdict[str, list[Replica]] = defaultdict(list)
         self._balancers: dict[str, Balancer] = {}
         self._numbers: defaultdict[str, int] = defaultdict(int)
+        # also those that never became ready or never ended. They would keep the ports of the next test
+        self._launched: list[subprocess.Popen[bytes]] = []
 
     @contextmanager
     def open(self) -> Iterator[None]:
@@ -207,9 +209,9 @@ class Rolling:
             process = subprocess.Popen(
                 command, cwd=release.folder, env=_not_ours() | environment, stdout=log, stderr=subprocess.STDOUT
             )
+        self._launched.append(process)
         return Replica(release, port, process, ready)
 
     def _kill_all(self) -> None:
-        for replicas in self._replicas.values():
-            for replica in replicas:
-                kill(replica.process)
+        for process in self._launched:
+            kill(process)
