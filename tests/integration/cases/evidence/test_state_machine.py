@@ -9,11 +9,11 @@ from functools import partial
 from typing import Any, NamedTuple
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, add_days, day_of
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound, NotPermitted
 from services.cases.evidence import applicant_decisions, domain
 from services.cases.evidence import queries as evidence_queries
 from services.cases.evidence.requests_without_agreement import release_uncovered
@@ -32,7 +32,7 @@ EXAMPLES = settings().max_examples // 12
 HOSPITAL = {ELDER: BROTHER, YOUNGER: SISTER}
 HOUSEHOLD = {"household_number": "510000001", "head_name": "陈小梅", "address": "春熙路 1 号"}
 DOCUMENTS = {CERTIFICATE: SOURCE, REGISTER: POLICE}
-REFUSALS = (ActionNotAllowed, InvalidInput, NotFound, NotPermitted)
+REFUSALS = (ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound, NotPermitted)
 
 
 class Request(NamedTuple):
@@ -176,6 +176,7 @@ def family(cases_database):
 
 @settings(max_examples=EXAMPLES, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(acts=st.lists(ACTS, min_size=6, max_size=16))
+@example(acts=[("request_correction", "the number"), ("correct", None), ("request_correction", "the number", REGISTER)])
 def test_each_document_fits_the_form_and_the_applicant_can_always_go_on(family, acts):
     life = Life(family)
     for act in (("consent", CERTIFICATE), ("read_request", CERTIFICATE), *acts):
