@@ -11,7 +11,8 @@ from contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing import access, draft_validation, queries, store
 from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal
-from services.cases.item_editing.store import Draft, as_json
+from services.cases.item_editing.domain import Draft
+from services.cases.item_editing.store import as_json
 from services.cases.transaction import Transaction
 from services.cases.validation import require_text
 

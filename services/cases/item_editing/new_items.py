@@ -15,6 +15,7 @@ from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.item_editing import access, commands, queries, store
 from services.cases.item_editing.bundles.proposals import with_proposal
+from services.cases.item_editing.domain import Draft
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error, require_text
 
@@ -49,7 +50,7 @@ def begin_draft(tx: Transaction, name: str, region: str, template: str = "", cop
     own = {key: value for key, value in own.items() if value}
     original = _template(tx, template, own) if template else _copy(tx, copy_of, own) if copy_of else {}
     source = own | {key: value for key, value in original.items() if key not in (*own, *_NOT_COPIED)}
-    commands.store_revision(tx, store.Draft(code, source, None, {}), with_proposal(tx, source))
+    commands.store_revision(tx, Draft(code, source, None, {}), with_proposal(tx, source))
     return code
 
 

@@ -6,12 +6,12 @@ from contracts.errors import NotFound
 from contracts.responses.item_editing import ItemDraft
 from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
-from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.compiler import list_regions, split_by_region
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.item_editing import access, store
 from services.cases.item_editing.bundles.views import bundle_view
-from services.cases.item_editing.store import Draft
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.validation_errors import problems_of
 from services.cases.transaction import Transaction
 
@@ -83,7 +83,7 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "has_changed_guide": check and imported_guide_store.load_changed(tx.session, draft.code) is not None,
         "saved_at": draft.saved_at.isoformat() if draft.saved_at else None,
         "saved_by_me": draft.saved_by == tx.actor.subject,
-        "own_regions": None if own == draft.regions else own,
+        "own_regions": None if own == list_regions(draft.source) else own,
         "problems": problems_of(draft.source) if check else [],
     }
     if "parts" in draft.source:

@@ -4,45 +4,18 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass, fields
-from datetime import datetime
+from dataclasses import fields
 from typing import Any, Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts.responses.item_editing import Source, Status
-from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.compiler import list_regions
+from services.cases.item_editing.domain import Draft
 
 MAX_UNDO_STEPS: Final = 100
 IN_REVIEW: Final = ("submitted", "approved")
-
-
-@dataclass(frozen=True, slots=True)
-class Draft:
-    """`base` is the published source from which it began, and `base_versions` has the versions of that source's items.
-    `field` names what the last save has changed."""
-
-    code: str
-    source: Source
-    base: Source | None
-    base_versions: dict[str, int]
-    revision: int = 0
-    status: Status = "unchanged"
-    authors: Sequence[str] = ()
-    saved_by: str = ""
-    saved_at: datetime | None = None
-    field: str = ""
-    review: Any = None
-
-    @property
-    def department(self) -> str:
-        return str(self.source["department"])
-
-    @property
-    def regions(self) -> list[str]:
-        return [str(each["region"]) for each in split_by_region(self.source).values()]
-
 
 _READ: Final = [each.name for each in fields(Draft)]
 _WRITTEN: Final = [*_READ, "department", "regions"]
@@ -114,7 +87,8 @@ def get_revision(session: Session, code: str) -> int:
 
 
 def save(session: Session, draft: Draft) -> None:
-    values = {name: getattr(draft, name) for name in _WRITTEN}
+    values = {name: getattr(draft, name) for name in _READ}
+    values |= {"department": draft.department, "regions": list_regions(draft.source)}
     session.execute(_SAVE, {name: as_json(each) if isinstance(each, dict) else each for name, each in values.items()})
 
 

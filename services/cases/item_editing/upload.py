@@ -14,7 +14,7 @@ from services.cases.catalogue.source import file_reader, file_validation
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.item_editing import commands, draft_validation, queries
 from services.cases.item_editing.bundles.proposals import load_parts
-from services.cases.item_editing.store import Draft
+from services.cases.item_editing.domain import Draft
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
 

@@ -65,6 +65,10 @@ def split_by_region(source: Source) -> dict[str, Source]:
     return {each["code"]: each for each in siblings}
 
 
+def list_regions(source: Source) -> list[str]:
+    return [str(item["region"]) for item in split_by_region(source).values()]
+
+
 def compile_item(source: Source, code: str, *, online: bool) -> Description:
     """Return the description of one of the source's items."""
     own = split_by_region(source)[code]

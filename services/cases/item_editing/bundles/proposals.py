@@ -13,7 +13,7 @@ from services.cases.catalogue.source.compiler import Description, split_by_regio
 from services.cases.catalogue.source.file_validation import can_compile
 from services.cases.catalogue.validation import joint_items
 from services.cases.item_editing import store, validation_errors
-from services.cases.item_editing.store import Draft
+from services.cases.item_editing.domain import Draft
 from services.cases.transaction import Transaction
 
 

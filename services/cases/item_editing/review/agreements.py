@@ -13,9 +13,9 @@ from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.item_editing import access, queries, store
 from services.cases.item_editing.bundles import proposals, views
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import commands
 from services.cases.item_editing.review.domain import Review
-from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 
 

@@ -9,9 +9,9 @@ from contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.item_editing import commands, queries, store
 from services.cases.item_editing.bundles import proposals
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import checks
 from services.cases.item_editing.review.domain import Review
-from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 
 

@@ -14,8 +14,9 @@ from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.item_editing import queries
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review.domain import Review
-from services.cases.item_editing.store import Draft, as_json
+from services.cases.item_editing.store import as_json
 from services.cases.item_editing.validation_errors import as_problems, problems_across
 from services.cases.transaction import Transaction
 

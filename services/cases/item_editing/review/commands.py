@@ -24,10 +24,10 @@ from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing import queries
 from services.cases.item_editing import store as drafts
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews, checks
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.queries import list_actions, require_readable
-from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error, require_text
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from contracts.responses.item_editing import Problem
-from services.cases.item_editing.store import Draft
+from services.cases.item_editing.domain import Draft
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,11 +15,12 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.publishing import plan_edits
 from services.cases.item_editing import access, queries
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews
 from services.cases.item_editing.review.checks import has_errors
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.impact import impact_of
-from services.cases.item_editing.store import Draft, as_json
+from services.cases.item_editing.store import as_json
 from services.cases.item_editing.validation_errors import as_problems
 from services.cases.transaction import Transaction
 

@@ -18,8 +18,8 @@ from services.cases.catalogue.source.decompiler import lift
 from services.cases.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import commands, queries
 from services.cases.item_editing import store as drafts
+from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review.queries import names_in
-from services.cases.item_editing.store import Draft
 from services.cases.transaction import Transaction
 from services.cases.validation import field_error
 from services.cases.workflow.states import SUPERVISOR
