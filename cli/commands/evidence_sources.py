@@ -12,8 +12,8 @@ from cli.commands.subscriptions_and_agreements import end_of
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.evidence_sources import agreement_commands, store
-from services.cases.evidence_sources.agreements import Agreement, Terms
+from services.cases.documents.evidence_sources import agreement_commands, store
+from services.cases.documents.evidence_sources.agreements import Agreement, Terms
 
 
 def _start(context: click.Context, option: click.Parameter, text: str | None) -> datetime:

@@ -28,9 +28,9 @@ from cli.common.identity_context import (
 from cli.common.settings_and_databases import cases_database, identity_database
 from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
-from services.cases.duplicate_claims.commands import backfill_hashes
-from services.cases.encryption import Ciphers, ciphers_of
-from services.cases.results.backfill import rehash
+from services.cases.core.duplicate_claims.commands import backfill_hashes
+from services.cases.core.encryption import Ciphers, ciphers_of
+from services.cases.documents.results.backfill import rehash
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 from services.identity.oauth import signing_keys
 from services.identity.oauth.signing_keys import StoredKey

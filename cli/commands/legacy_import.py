@@ -30,17 +30,17 @@ from contracts.errors import InvalidInput
 from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from services.cases.catalogue import cache as catalogue_cache
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.encryption import ciphers_of
-from services.cases.legacy_import import column_mapping, commands, contacts, export_reader
-from services.cases.legacy_import import reimport as legacy_updates
-from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
-from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
-from services.cases.legacy_import.conversion import ImportedCase
-from services.cases.legacy_import.item_matching import ItemMatcher
-from services.cases.legacy_import.legacy_case import LegacyCase
-from services.cases.legacy_import.open_case_selection import find_running
-from services.cases.transaction import Transaction
-from services.cases.workflow.deadlines import Escalation, Rules
+from services.cases.core.encryption import ciphers_of
+from services.cases.core.transaction import Transaction
+from services.cases.integrations.legacy_import import column_mapping, commands, contacts, export_reader
+from services.cases.integrations.legacy_import import reimport as legacy_updates
+from services.cases.integrations.legacy_import.column_mapping import BrokenColumns, Columns
+from services.cases.integrations.legacy_import.commands import AT_ONCE, Batch, Pair
+from services.cases.integrations.legacy_import.conversion import ImportedCase
+from services.cases.integrations.legacy_import.item_matching import ItemMatcher
+from services.cases.integrations.legacy_import.legacy_case import LegacyCase
+from services.cases.integrations.legacy_import.open_case_selection import find_running
+from services.cases.rules.workflow.deadlines import Escalation, Rules
 from services.identity.assurance import TAKE_OVER
 from services.identity.identifiers.unclaimed_accounts import find_accounts
 from services.identity.persons.account_provisioning import find_or_open

@@ -20,13 +20,13 @@ from gateway.files.errors import FileRefused
 from gateway.files.settings import FileSettings
 from gateway.files.store import STORE_ERRORS, FileStore
 from gateway.files.upload_streaming import part_name
-from services.cases.attachments import domain
-from services.cases.legacy_import import attachment_folders, attachments
-from services.cases.legacy_import.attachment_folders import CaseFile
-from services.cases.legacy_import.attachments import NewFile
-from services.cases.legacy_import.export_reader import FileIssue
-from services.cases.legacy_import.legacy_case import LegacyCase
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import domain
+from services.cases.integrations.legacy_import import attachment_folders, attachments
+from services.cases.integrations.legacy_import.attachment_folders import CaseFile
+from services.cases.integrations.legacy_import.attachments import NewFile
+from services.cases.integrations.legacy_import.export_reader import FileIssue
+from services.cases.integrations.legacy_import.legacy_case import LegacyCase
 
 _KNOWN: Final = "were here before"
 

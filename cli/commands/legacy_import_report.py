@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from services.cases.attachments.domain import printed_in
-from services.cases.legacy_import.conversion import ImportedCase
-from services.cases.legacy_import.open_case_selection import Found
-from services.cases.legacy_import.reimport import Updates
-from services.cases.workflow.deadlines import OVERDUE
+from services.cases.documents.attachments.domain import printed_in
+from services.cases.integrations.legacy_import.conversion import ImportedCase
+from services.cases.integrations.legacy_import.open_case_selection import Found
+from services.cases.integrations.legacy_import.reimport import Updates
+from services.cases.rules.workflow.deadlines import OVERDUE
 
 _MAX_SUMS: Final = 10
 _MAX_WORDS: Final = 100

@@ -13,8 +13,8 @@ from cli.common.identity_context import note_change
 from cli.common.key_value_options import pairs
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.partners import commands, domain, store
-from services.cases.partners.domain import FilingAgreement
+from services.cases.core.partners import commands, domain, store
+from services.cases.core.partners.domain import FilingAgreement
 
 
 @click.group()

@@ -16,10 +16,10 @@ from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.evidence_sources import agreement_commands, commands, store
-from services.cases.evidence_sources.domain import Registry
-from services.cases.registries.adapter import NoAnswer, open_registry
-from services.cases.registries.settings import RegistrySettings
+from services.cases.documents.evidence_sources import agreement_commands, commands, store
+from services.cases.documents.evidence_sources.domain import Registry
+from services.cases.documents.registries.adapter import NoAnswer, open_registry
+from services.cases.documents.registries.settings import RegistrySettings
 
 
 @click.group()

@@ -13,7 +13,7 @@ from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.subscriptions import commands, domain, queries
+from services.cases.integrations.subscriptions import commands, domain, queries
 
 _FORMATS = ("%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S")
 

@@ -25,11 +25,12 @@ from chassis.domain.working_days import WEEKDAYS, add_days, start_of
 from chassis.messaging import event_history
 from contracts.actors import Actor
 from contracts.correction_reasons import UNREADABLE
-from services.cases import commands
-from services.cases.application_payload import Application
-from services.cases.attachments import domain, store
-from services.cases.attachments.domain import Attachment
-from services.cases.transaction import Transaction
+from services.cases.casework import case_actions
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import domain, store
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 
 MONTHS: Final = 13
 """A year, and before it the month with which its last one is compared."""
@@ -151,13 +152,13 @@ class Year:
         example = tx.catalogue.get(item).description["example"]
         known = {"full_name": person.name, "id_number": person.id_number, "birth_date": _born(person.id_number)}
         form = example | {name: answer for name, answer in known.items() if name in example}
-        filing = commands.prepare_filing(tx.catalogue, person.actor, Application(item, form), tx.places)
-        number = str(commands.submit_case(tx, filing)["number"])
+        filing = application_checks.prepare_filing(tx.catalogue, person.actor, Application(item, form), tx.places)
+        number = str(submission.submit_case(tx, filing)["number"])
         self._numbers.append(number)
         return number
 
     def _act(self, actor: Actor, at: datetime, number: str, action: str, **kwargs: Any) -> None:
-        commands.act_on_case(replace(self._tx, actor=actor, now=at), number, action, **kwargs)
+        case_actions.act_on_case(replace(self._tx, actor=actor, now=at), number, action, **kwargs)
 
     def _hand_in_photo(self, number: str, person: Person, at: datetime) -> None:
         picture = _blurred()

@@ -34,8 +34,8 @@ from contracts.id_numbers import with_check_digit
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
 from services.cases.catalogue import cache
+from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import aggregation
-from services.cases.transaction import Transaction
 from services.identity.assurance import TAKE_OVER
 from services.identity.persons.account_provisioning import find_or_open
 from services.identity.persons.id_documents import read_card

@@ -12,10 +12,10 @@ from chassis.db.database import Database
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import OperatorSettings
 from cli.demo.guides import seed_guides
-from services.cases.evidence_sources.demo import seed_registers
-from services.cases.partners.demo import seed_partner
-from services.cases.standard_texts.demo import seed_texts
-from services.cases.subscriptions import commands as subscriptions
+from services.cases.casework.standard_texts.demo import seed_texts
+from services.cases.core.partners.demo import seed_partner
+from services.cases.documents.evidence_sources.demo import seed_registers
+from services.cases.integrations.subscriptions import commands as subscriptions
 from services.identity import commands
 from services.identity.accounts.domain import DemoDataInProduction
 from services.identity.demo import DEPARTMENTS

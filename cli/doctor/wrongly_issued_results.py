@@ -10,7 +10,7 @@ from sqlalchemy import text
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
-from services.cases.results import backfill
+from services.cases.documents.results import backfill
 
 MAX_NAMED: Final = 10
 

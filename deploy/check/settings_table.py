@@ -23,7 +23,7 @@ from chassis.config.settings import ProcessSettings, Settings
 from chassis.webhooks.settings import WebhookSettings
 from cli.common.settings_and_databases import OperatorSettings
 from contracts.topology import SERVICES, Process, processes
-from services.cases.registries.settings import RegistrySettings
+from services.cases.documents.registries.settings import RegistrySettings
 
 PAGE = Path("docs/operate/install/settings.md")
 COMMAND = f"python -m deploy.check.settings_table {PAGE}"

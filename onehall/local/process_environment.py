@@ -13,7 +13,7 @@ from chassis.webhooks.settings import WebhookSettings
 from contracts.topology import Process, processes
 from gateway.official_seals.settings import SealerSettings
 from gateway.settings import GatewaySettings
-from services.cases.registries.settings import RegistrySettings
+from services.cases.documents.registries.settings import RegistrySettings
 from services.cases.settings import CasesSettings
 from services.identity.notices.settings import NoticeSettings
 from services.identity.settings import IdentitySettings

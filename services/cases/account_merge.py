@@ -20,7 +20,7 @@ from chassis.util import clock
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
-from services.cases.drafts.commands import schedule_expiry_after_merge
+from services.cases.filing.drafts.commands import schedule_expiry_after_merge
 from services.cases.hall_queue import retention as tickets
 
 RECHECK: Final = "accounts.joined-again"

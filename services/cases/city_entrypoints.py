@@ -13,11 +13,11 @@ from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
 from contracts.city import City
 from contracts.errors import NotPermitted, ServiceUnavailable
-from services.cases.base import CATALOGUE, CITY, CasesBase
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.city import commands, queries
 from services.cases.city.announcement import ANNOUNCER
 from services.cases.city.edit_context import Editing
+from services.cases.core.base import CATALOGUE, CITY, CasesBase
 
 
 @contextmanager

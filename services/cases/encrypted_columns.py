@@ -9,9 +9,9 @@ from sqlalchemy.dialects.postgresql import UUID
 
 from chassis.db.key_rotation import EncryptedColumn
 from chassis.webhooks.signing_secrets import PURPOSE
-from services.cases import encryption
-from services.cases.evidence.form_comparison import evidence_checks
-from services.cases.evidence_sources.tables import registry_questions
+from services.cases.core import encryption
+from services.cases.documents.evidence.form_comparison import evidence_checks
+from services.cases.documents.evidence_sources.tables import registry_questions
 
 
 def _by_id(key: Any) -> bytes:

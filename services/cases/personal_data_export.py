@@ -11,18 +11,18 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from contracts.responses.queue_tickets import OwnTicket
-from services.cases import store
-from services.cases.case_number import is_case_number
-from services.cases.drafts import store as draft_store
-from services.cases.drafts.domain import MAX_DRAFTS
-from services.cases.drafts.views import listed_view
-from services.cases.evidence.draft_cleanup import end_of_drafts
+from services.cases.core import store
+from services.cases.core.joint_parts import store as joint
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, entry_view
+from services.cases.documents.evidence.draft_cleanup import end_of_drafts
+from services.cases.filing.drafts import store as draft_store
+from services.cases.filing.drafts.domain import MAX_DRAFTS
+from services.cases.filing.drafts.views import listed_view
 from services.cases.hall_queue import retention as tickets
-from services.cases.joint_parts import store as joint
-from services.cases.my_cases import store as overview
-from services.cases.transaction import Transaction
-from services.cases.views import case_view, entry_view
-from services.cases.workflow import roles
+from services.cases.lists.my_cases import store as overview
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles
 
 MAX_WAITING: Final = 500
 

@@ -19,71 +19,75 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
 from contracts.responses.launch_readiness import CatalogueReadiness
-from services.cases import account_merge, code_labels, commands, personal_data_export, queries
-from services.cases.applicant_contact import commands as contact_commands
-from services.cases.applicant_contact.service import ApplicantContactEntrypoints
-from services.cases.applicant_questions import commands as applicant_questions
-from services.cases.application_payload import Application
-from services.cases.appointments.service import AppointmentEntrypoints
-from services.cases.attachments import commands as attachments
-from services.cases.attachments.service import AttachmentEntrypoints
-from services.cases.base import rpc_in_transaction
-from services.cases.case_system_officials.service import OfficialEntrypoints
-from services.cases.case_systems.service import SystemEntrypoints
-from services.cases.casework import assignable_officers, deadline_timers, notes, staff_departure
+from services.cases import account_merge, personal_data_export
+from services.cases.casework import case_file, one_step_decision, rating_event_handler, rectification_event_handler
+from services.cases.casework.applicant_contact import commands as contact_commands
+from services.cases.casework.applicant_contact.service import ApplicantContactEntrypoints
+from services.cases.casework.applicant_questions import commands as applicant_questions
+from services.cases.casework.appointments.service import AppointmentEntrypoints
+from services.cases.casework.consultations import commands as consultations
+from services.cases.casework.consultations.service import ConsultationEntrypoints
+from services.cases.casework.progress.service import ProgressEntrypoints
+from services.cases.casework.reminders.service import ReminderEntrypoints
+from services.cases.casework.second_officer_confirmation.service import SecondOfficerEntrypoints
+from services.cases.casework.standard_texts.service import StandardTextEntrypoints
+from services.cases.casework.step_records.commands import save_step_record
+from services.cases.casework.undo_entry.service import UndoEntrypoints
 from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.item_grouping import Folding
+from services.cases.city import code_labels
+from services.cases.city.cross_region import issuing_authority
+from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.city_entrypoints import CityEntrypoints
-from services.cases.consultations import commands as consultations
-from services.cases.consultations.service import ConsultationEntrypoints
-from services.cases.cross_region import issuing_authority
-from services.cases.cross_region.contacts import contacts_of
-from services.cases.declarations import domain as declaration_rules
-from services.cases.declarations import verification as declaration_checks
-from services.cases.declarations.service import DeclarationEntrypoints
-from services.cases.documents import joint as joint_documents
-from services.cases.drafts import quick_filing, start_page
-from services.cases.drafts.service import DraftEntrypoints
-from services.cases.duplicate_claims.service import DuplicateClaimEntrypoints
-from services.cases.evidence import commands as evidence_commands
-from services.cases.evidence import fetchable_documents
-from services.cases.evidence.service import EvidenceEntrypoints
-from services.cases.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
-from services.cases.evidence_sources import store as sources
-from services.cases.external_references.commands import add_reference
-from services.cases.external_references.domain import require_reference
-from services.cases.failed_searches import buffer
-from services.cases.failed_searches.service import FailedSearchEntrypoints
+from services.cases.core.base import rpc_in_transaction
+from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
+from services.cases.core.external_references.commands import add_reference
+from services.cases.core.external_references.domain import require_reference
+from services.cases.core.handling import assignable_officers, deadline_timers, notes, staff_departure
+from services.cases.core.partners.views import hide_ratings
+from services.cases.documents.attachments import commands as attachments
+from services.cases.documents.attachments.service import AttachmentEntrypoints
+from services.cases.documents.declarations import domain as declaration_rules
+from services.cases.documents.declarations import verification as declaration_checks
+from services.cases.documents.declarations.service import DeclarationEntrypoints
+from services.cases.documents.evidence import commands as evidence_commands
+from services.cases.documents.evidence import fetchable_documents
+from services.cases.documents.evidence.service import EvidenceEntrypoints
+from services.cases.documents.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
+from services.cases.documents.evidence_sources import store as sources
+from services.cases.documents.prefilling.queries import get_known_answers
+from services.cases.documents.prefilling.service import PrefillingEntrypoints
+from services.cases.documents.registries.metrics import registry_question_oldest_seconds
+from services.cases.documents.requirements import joint as joint_documents
+from services.cases.documents.results import account_merge as result_merge
+from services.cases.documents.results import official_seal_metrics as result_metrics
+from services.cases.documents.results.service import ResultEntrypoints
+from services.cases.filing import application_checks, partner_filing, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import quick_filing, start_page
+from services.cases.filing.drafts.service import DraftEntrypoints
+from services.cases.filing.joint.service import JointEntrypoints
 from services.cases.hall_queue.booking_service import BookingEntrypoints
 from services.cases.hall_queue.service import TicketEntrypoints
+from services.cases.integrations import sample_events
+from services.cases.integrations.case_system_officials.service import OfficialEntrypoints
+from services.cases.integrations.case_systems.service import SystemEntrypoints
+from services.cases.integrations.webhooks.service import WebhookEntrypoints
+from services.cases.item_editing.opening.service import OpeningEntrypoints
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
 from services.cases.item_editing.service import ItemEditingEntrypoints
-from services.cases.item_opening.service import OpeningEntrypoints
-from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
+from services.cases.lists.my_cases.service import OverviewEntrypoints
 from services.cases.lists.service import ListEntrypoints
-from services.cases.my_cases.service import OverviewEntrypoints
-from services.cases.partners.views import hide_ratings
-from services.cases.prefilling.queries import get_known_answers
-from services.cases.prefilling.service import PrefillingEntrypoints
-from services.cases.progress.service import ProgressEntrypoints
-from services.cases.registries.metrics import registry_question_oldest_seconds
-from services.cases.reminders.service import ReminderEntrypoints
+from services.cases.reports.failed_searches import buffer
+from services.cases.reports.failed_searches.service import FailedSearchEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
 from services.cases.reports.findings.service import FindingsEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
-from services.cases.results import account_merge as result_merge
-from services.cases.results import official_seal_metrics as result_metrics
-from services.cases.results.service import ResultEntrypoints
-from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
-from services.cases.standard_texts.service import StandardTextEntrypoints
-from services.cases.step_records.commands import save_step_record
-from services.cases.undo_entry.service import UndoEntrypoints
-from services.cases.webhooks.service import WebhookEntrypoints
-from services.cases.workflow import roles
+from services.cases.rules.workflow import roles
 
 DEADLINE_EVENTS = (deadline_timers.CLOCK, declaration_checks.DEADLINE_EVENT, EVIDENCE_LIMIT)
 """The scheduled events of deadlines that are counted in working days."""
@@ -257,16 +261,16 @@ class CasesService(
         )
         begun = self._open_item(item, item_version)
         try:
-            filing = commands.prepare_filing(self.catalogue, self.actor, application, self.places, begun)
+            filing = application_checks.prepare_filing(self.catalogue, self.actor, application, self.places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
-                before = commands.find_filed(tx, application)
+                before = submission.find_filed(tx, application)
                 if before is None:
                     raise
                 return self._with_code(tx, before)
         with self.transaction(id_number, account) as tx:
             is_whole = needs_documents or documents is not None
-            filed = commands.submit_case(tx, filing, is_whole=is_whole, revision=revision)
+            filed = submission.submit_case(tx, filing, is_whole=is_whole, revision=revision)
             return self._with_code(tx, filed)
 
     @rpc
@@ -290,18 +294,18 @@ class CasesService(
         known = require_reference(reference, clock.now().date(), [document_number] if document_number else [])
         application = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
-            before = commands.find_filed_for(tx, application, None, known)
+            before = partner_filing.find_filed_for(tx, application, None, known)
             if before is not None:
                 return self._with_link(tx, before)
-            name = commands.require_agreed(tx, item)
+            name = partner_filing.require_agreed(tx, item)
         begun = self._open_item(item, item_version)
-        filing = commands.prepare_for_applicant(self.catalogue, self.actor, application, "", name, begun)
+        filing = application_checks.prepare_for_applicant(self.catalogue, self.actor, application, "", name, begun)
         with self.transaction() as tx:
             try:
                 attachments.require_uploads(tx.session, filing)
             except InvalidInput:
                 # the same request, sent twice at once, may have taken the uploads
-                before = commands.find_filed_for(tx, application, None, known)
+                before = partner_filing.find_filed_for(tx, application, None, known)
                 if before is None:
                     raise
                 return self._with_link(tx, before)
@@ -328,18 +332,20 @@ class CasesService(
         known = require_reference(reference, clock.now().date(), [number for _, number in account["documents"]])
         application = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
-            before = commands.find_filed_for(tx, application, applicant, known)
+            before = partner_filing.find_filed_for(tx, application, applicant, known)
             if before is not None:
                 return self._with_link(tx, before)
-            name = commands.require_agreed(tx, item)
+            name = partner_filing.require_agreed(tx, item)
         begun = self._open_item(item, item_version)
-        filing = commands.prepare_for_applicant(self.catalogue, self.actor, application, applicant, name, begun)
+        filing = application_checks.prepare_for_applicant(
+            self.catalogue, self.actor, application, applicant, name, begun
+        )
         try:
             with self.transaction(account=account) as tx:
-                return self._with_link(tx, commands.submit_for_applicant(tx, filing, known))
-        except commands.FiledConcurrently:
+                return self._with_link(tx, partner_filing.submit_for_applicant(tx, filing, known))
+        except partner_filing.FiledConcurrently:
             with self.transaction() as tx:
-                before = commands.find_filed_for(tx, application, applicant, known)
+                before = partner_filing.find_filed_for(tx, application, applicant, known)
                 if before is None:
                     raise
                 return self._with_link(tx, before)
@@ -363,7 +369,7 @@ class CasesService(
             "is_whole": is_whole,
         }
         with self.transaction(account=account) as tx:
-            return commands.submit_draft(tx, id, **kwargs, seen=seen or ())
+            return submission.submit_draft(tx, id, **kwargs, seen=seen or ())
 
     list_own_cases = rpc_in_transaction(personal_data_export.list_own_cases)
     list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
@@ -374,10 +380,10 @@ class CasesService(
     @rpc
     def get_case(self, number: str, purpose: str | None = None) -> CaseDetail:
         with self.transaction() as tx:
-            return self._with_code(tx, queries.get_case(tx, number, purpose))
+            return self._with_code(tx, case_file.get_case(tx, number, purpose))
 
-    get_history = rpc_in_transaction(queries.get_history)
-    get_version = rpc_in_transaction(queries.get_version)
+    get_history = rpc_in_transaction(case_file.get_history)
+    get_version = rpc_in_transaction(case_file.get_version)
 
     @rpc
     def get_case_file(
@@ -389,7 +395,7 @@ class CasesService(
         department has the case, the error says so to officers.
         """
         with self.transaction() as tx:
-            file = queries.get_case_file(tx, number, purpose, language, tells=tells)
+            file = case_file.get_case_file(tx, number, purpose, language, tells=tells)
             return file | {"case": self._with_code(tx, file["case"])}
 
     @rpc
@@ -412,7 +418,7 @@ class CasesService(
         with self.transaction_of_filer(account) as tx:
             kwargs: dict[str, Any] = {"note": note, "form": form, "details": details, "versions": versions}
             return hide_ratings(
-                tx, commands.act_or_decide(tx, number, action, **kwargs, idempotency_key=idempotency_key)
+                tx, one_step_decision.act_or_decide(tx, number, action, **kwargs, idempotency_key=idempotency_key)
             )
 
     list_work = rpc_in_transaction(worklist.list_work)
@@ -457,14 +463,14 @@ class CasesService(
         if self.settings.is_production:
             raise LocalRunsOnly
         with self.transaction() as tx:
-            return commands.trigger_event(tx, subscription, event_type)
+            return sample_events.trigger_event(tx, subscription, event_type)
 
     add_note = rpc_in_transaction(notes.add_note)
-    list_notes = rpc_in_transaction(queries.list_notes)
-    get_questions = rpc_in_transaction(queries.get_questions)
+    list_notes = rpc_in_transaction(case_file.list_notes)
+    get_questions = rpc_in_transaction(case_file.get_questions)
     ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
     answer_question = rpc_in_transaction(applicant_questions.answer_question)
-    get_step_records = rpc_in_transaction(queries.get_step_records)
+    get_step_records = rpc_in_transaction(case_file.get_step_records)
     save_step_record = rpc_in_transaction(save_step_record)
     save_own_name = rpc_in_transaction(assignable_officers.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
@@ -524,10 +530,10 @@ class CasesService(
 
     @on_event("rating.given", "rating.changed")
     def on_rating_given(self, session: Session, envelope: Envelope) -> None:
-        commands.handle_rating(self.within(session), envelope)
+        rating_event_handler.handle_rating(self.within(session), envelope)
 
     # `at_once` handles each event in a transaction of its own. These events are sorted by their rectification, but the
     # handler locks the case, so several events in one transaction could cause a deadlock.
     @on_event(*(event.type for event in HISTORY_OF), at_once=True)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
-        commands.handle_rectification(self.within(session), envelope)
+        rectification_event_handler.handle_rectification(self.within(session), envelope)

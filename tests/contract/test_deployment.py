@@ -46,7 +46,7 @@ from onehall.local.environment import is_ours, load_secrets
 from onehall.local.platform import Platform
 from onehall.local.state import State, ports_for
 from onehall.local.supervisor_config import Program, all_programs, supervisor_configuration
-from services.cases.registries.settings import RegistrySettings
+from services.cases.documents.registries.settings import RegistrySettings
 from tests.support.repository import ROOT
 
 COMMANDS = {process.name: list(process.arguments) for process in processes()}

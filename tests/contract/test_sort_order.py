@@ -24,16 +24,16 @@ OTHER_KEYS = {
     "chassis/relay/replay_store.py": {"1"},
     "cli/doctor/hardening.py": {"1"},
     "services/notify/bulletins/public_search.py": {"1"},
-    "services/cases/results/store.py": {"paper"},
+    "services/cases/documents/results/store.py": {"paper"},
     "services/cases/reports/statistics/evidence.py": {"paper"},
     "services/identity/mandates/store.py": {"principal"},
     "services/rating/encounters/burst_detection.py": {"burst"},
     # a key under another name
-    "services/cases/joint_parts/store.py": {"part_entry"},
-    "services/cases/consultations/store.py": {"CAST[]"},
+    "services/cases/core/joint_parts/store.py": {"part_entry"},
+    "services/cases/casework/consultations/store.py": {"CAST[]"},
     "services/notify/sender/rejected_templates.py": {"2"},
     # the index in an array
-    "services/cases/legacy_import/store.py": {"place"},
+    "services/cases/integrations/legacy_import/store.py": {"place"},
     "services/notify/deliveries.py": {"place"},
 }
 """Last columns that make an order unique, although they are in none of our keys."""

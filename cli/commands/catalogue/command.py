@@ -35,7 +35,7 @@ from services.cases.catalogue.source.file_validation import Report, check_files
 from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
-from services.cases.drafts.commands import notify_of_withdrawal
+from services.cases.filing.drafts.commands import notify_of_withdrawal
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 _LANGUAGE = click.option(

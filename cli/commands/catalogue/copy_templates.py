@@ -28,7 +28,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source import templates as short_templates
 from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.templates import Copier, Description, Named
-from services.cases.cross_region.city_directory import listed_name
+from services.cases.city.cross_region.city_directory import listed_name
 
 _REGION = re.compile("[1-9][0-9]{5}([0-9]{3}|[0-9]{6})?")
 

@@ -1,1 +1,1 @@
-"""Casework: the data of the work on a case, such as staff, notes and deadlines. The rules are in `cases.workflow`."""
+"""Actions on a filed case, by officers and by the applicant, and the case file that they read."""

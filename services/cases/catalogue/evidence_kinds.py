@@ -10,8 +10,8 @@ from typing import Any, Final
 
 from chassis.util import yaml_files
 from contracts.id_numbers import id_number
-from services.cases import validation
-from services.cases.evidence_comparison import Method
+from services.cases.rules import validation
+from services.cases.rules.evidence_comparison import Method
 
 CREDIT_CODE: Final = "credit_code"
 ID_NUMBER: Final = "id_number"

@@ -204,13 +204,14 @@ class Catalogue:
         return self.declared_names.get(item.authority) or item.authority_name
 
     def counts_once(self, code: str) -> bool:
-        """Return whether an item names answers that count only once (`services.cases.duplicate_claims`)."""
+        """Return whether an item names answers that count only once (`services.cases.core.duplicate_claims`)."""
         return code in self._items and self._items[code].counts_once
 
     @cached_property
     def named_by(self) -> str:
-        """The answer that says whom a case is about, as JSON for the statements of `services.cases.beneficiary_name`.
-        Each list sends it, so it has the most common answer under `*`, and only the items that differ."""
+        """The answer that says whom a case is about, as JSON for the statements of
+        `services.cases.core.beneficiary_name`. Each list sends it, so it has the most common answer under `*`, and only
+        the items that differ."""
         answers = {
             code: item.named_by or "" for code, item in sliced(self._items.items()) if "form" in item.description
         }

@@ -297,7 +297,7 @@ properties:
           maxProperties: 1
           properties: {department: {$ref: "#/$defs/code"}, organisation: {$ref: "#/$defs/code"}}
   channels: {type: array, minItems: 1, uniqueItems: true, items: {enum: [hall, web, app, kiosk]}}
-  # what must hold before one may apply. It is said before the form, as advice (services/cases/eligibility)
+  # what must hold before one may apply. It is said before the form, as advice (services/cases/filing/eligibility)
   conditions:
     type: array
     minItems: 1

@@ -17,7 +17,7 @@ from services.cases.catalogue.district_selection import RegionName, candidates, 
 from services.cases.catalogue.in_memory import Catalogue, Filter, Search, ServiceItem
 from services.cases.catalogue.item_grouping import AUDIENCES, Folding, Selection
 from services.cases.catalogue.search.hall_queries import halls_asked_for, names_a_hall
-from services.cases.validation import field_error
+from services.cases.rules.validation import field_error
 
 MAX_QUERY_LENGTH = 200
 MAX_REFERRALS = 2

@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from services.cases.answer_validation import DOCUMENT, NOT_AFTER, standalone
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, Kind, all_kinds
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import stated_in
+from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, standalone
 
 _KEY: Final = {"type": "string", "maxLength": 500}
 

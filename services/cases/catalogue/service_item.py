@@ -10,12 +10,12 @@ from typing import Any
 from chassis.domain import department_codes
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from contracts.questions import Document, Form
-from services.cases import validation
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.themes import themes_of
-from services.cases.workflow.procedure import Procedure
+from services.cases.rules import validation
+from services.cases.rules.workflow.procedure import Procedure
 
 WITHDRAWN = "withdrawn"
 """The key that marks the version of a withdrawn item (`catalogue.withdrawal`). Files cannot have it."""
@@ -145,7 +145,7 @@ class ServiceItem:
 
     @property
     def counts_once(self) -> bool:
-        """Whether the item names answers that count only once (`services.cases.duplicate_claims`)."""
+        """Whether the item names answers that count only once (`services.cases.core.duplicate_claims`)."""
         return "counts_once" in self.description
 
     @cached_property

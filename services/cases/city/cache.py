@@ -16,7 +16,7 @@ from contracts.city import City
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory, store, translations
-from services.cases.cross_region.city_directory import Places
+from services.cases.city.cross_region.city_directory import Places
 from services.cases.settings import CasesSettings
 
 

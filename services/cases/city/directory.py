@@ -12,8 +12,8 @@ from contracts.city import Department, Directory, OpeningHours, Region, Text
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import translations
+from services.cases.city.cross_region.city_directory import listed_name
 from services.cases.city.store import Version
-from services.cases.cross_region.city_directory import listed_name
 
 _SHORT_NAMES: Final = {
     "civil-affairs": "Civil Affairs",

@@ -1,1 +1,1 @@
-"""The documents that an application needs, and how each one was provided: as a file, on paper or as a declaration."""
+"""What is handed in, fetched and issued: attachments, declarations, evidence and results."""

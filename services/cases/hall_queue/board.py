@@ -12,8 +12,8 @@ from chassis.domain.working_days import day_of
 from contracts.errors import NotFound
 from contracts.responses.hall_board import Board, BoardCall, LineWait
 from contracts.responses.queue_tickets import TicketView
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, store, tickets
-from services.cases.transaction import Transaction
 
 _WAITING: Final = text(
     """

@@ -11,8 +11,8 @@ from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
 from contracts.errors import InvalidInput, NotFound
 from contracts.responses.queue_tickets import TicketView
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import bookings, store, tickets
-from services.cases.transaction import Transaction
 
 EARLY: Final = timedelta(minutes=30)
 LATE: Final = timedelta(minutes=15)

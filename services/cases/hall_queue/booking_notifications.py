@@ -13,9 +13,9 @@ from chassis.domain.working_days import LOCAL, start_of
 from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import TicketChanged
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import store
 from services.cases.hall_queue.store import Ticket
-from services.cases.transaction import Transaction
 
 REMINDER: Final = "booking-near"
 NEAR: Final = 3

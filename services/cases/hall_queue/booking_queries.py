@@ -12,17 +12,17 @@ from sqlalchemy import select
 from chassis.domain.working_days import LOCAL, day_of
 from contracts.errors import InvalidInput, NotFound
 from contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
-from services.cases import draft_access
-from services.cases import store as cases
-from services.cases.case_number import is_case_number
-from services.cases.drafts.queries import get_draft
+from services.cases.casework.case_file import get_case_file
+from services.cases.core import draft_access
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.filing.drafts.queries import get_draft
 from services.cases.hall_queue import booking_times, store
 from services.cases.hall_queue.store import Ticket, hall_days, tickets
 from services.cases.hall_queue.tickets import require_clerk
-from services.cases.queries import get_case_file
-from services.cases.transaction import Transaction
-from services.cases.workflow import roles
-from services.cases.workflow.case import Case
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
 
 
 def get_own_bookings(tx: Transaction) -> list[Booking]:

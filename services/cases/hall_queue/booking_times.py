@@ -13,9 +13,9 @@ from chassis.domain.working_days import LOCAL, day_of
 from contracts.city import Line, serves
 from contracts.responses.bookings import DAYS_AHEAD, FreeTimes
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule
 from services.cases.hall_queue.store import hall_days, tickets
-from services.cases.transaction import Transaction
 
 
 def get_free_times(tx: Transaction, item: str, hall: str = "", day: str = "", district: str = "") -> FreeTimes:

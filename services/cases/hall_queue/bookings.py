@@ -9,15 +9,15 @@ from datetime import date, datetime, timedelta
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
-from services.cases.drafts import store as drafts
-from services.cases.drafts.domain import REMINDED_BEFORE
-from services.cases.drafts.queries import load_draft
+from services.cases.core.transaction import Transaction
+from services.cases.filing.drafts import store as drafts
+from services.cases.filing.drafts.domain import REMINDED_BEFORE
+from services.cases.filing.drafts.queries import load_draft
 from services.cases.hall_queue import booking_notifications, booking_times, store
 from services.cases.hall_queue.booking_queries import find_own_case, require_booking, require_day
 from services.cases.hall_queue.store import Ticket
 from services.cases.hall_queue.tickets import require_clerk
-from services.cases.transaction import Transaction
-from services.cases.workflow import roles
+from services.cases.rules.workflow import roles
 
 
 def book(tx: Transaction, item: str, hall: str, starts_at: str, draft: str = "", case: str = "") -> str:

@@ -12,12 +12,12 @@ from chassis.db.pipelining import with_next
 from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from contracts.responses.queue_tickets import MAX_COUNTER, QueuedTicket, QueueView
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_notifications, store
 from services.cases.hall_queue.call_order import in_calling_order
 from services.cases.hall_queue.line_schedule import require_line
 from services.cases.hall_queue.store import Day, Ticket, counters
 from services.cases.hall_queue.tickets import can_return, lock_today, require_clerk
-from services.cases.transaction import Transaction
 
 MAX_UPCOMING: Final = 10
 _OWN = select(counters).where(text("hall = :hall AND day = :day AND clerk = :clerk"))

@@ -9,7 +9,7 @@ from chassis.domain.places import Hall
 from chassis.domain.working_days import Calendar, day_of, start_of
 from contracts.city import Line
 from contracts.errors import NotFound
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
 
 
 def require_hall(tx: Transaction, code: str) -> Hall:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
-from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.hall_queue import board, counter_actions, retention, statistics, store, ticket_machines, tickets
 
 

@@ -13,8 +13,8 @@ from contracts.city import serves
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from contracts.regions import significant
 from contracts.responses.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import board, line_schedule
-from services.cases.transaction import Transaction
 
 MAX_DAYS: Final = 92
 LONG_WAIT_MINUTES: Final = 30

@@ -12,9 +12,9 @@ from contracts import typed
 from contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
 from contracts.responses.hall_board import BookedTime
 from contracts.responses.queue_tickets import TicketView
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results.rate_limits import too_many
 from services.cases.hall_queue import booking_notifications, line_schedule, store, tickets
-from services.cases.results.rate_limits import too_many
-from services.cases.transaction import Transaction
 
 KIOSK_TICKETS: Final = rate_limits.Rule("kiosk-ticket", 30, timedelta(seconds=5))
 """Counted by device, because a whole hall shares one IP address."""

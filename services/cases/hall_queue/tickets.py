@@ -11,10 +11,10 @@ from chassis.domain.working_days import day_of
 from contracts import typed
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.responses.queue_tickets import TicketView
+from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, store
 from services.cases.hall_queue.call_order import in_calling_order
 from services.cases.hall_queue.store import Day, Ticket
-from services.cases.transaction import Transaction
 
 MAX_NUMBER: Final = 999
 MAX_KEY_LENGTH: Final = 255

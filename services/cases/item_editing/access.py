@@ -8,7 +8,7 @@ from contracts.regions import is_competent
 from contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.item_editing.store import as_json
-from services.cases.workflow.states import OFFICER, SUPERVISOR
+from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
 
 
 def is_officer(actor: Actor) -> bool:

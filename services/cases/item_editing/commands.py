@@ -9,12 +9,12 @@ from contracts.errors import TextChanged
 from contracts.regions import is_competent
 from contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, draft_validation, queries, store
 from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.store import as_json
-from services.cases.transaction import Transaction
-from services.cases.validation import require_text
+from services.cases.rules.validation import require_text
 
 _MAX_FIELD: Final = 1000
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 from contracts.errors import InvalidInput
 from contracts.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.source.compiler import split_by_region
-from services.cases.validation import field_error, require_storable
+from services.cases.rules.validation import field_error, require_storable
 
 _MAX_DEPTH: Final = 20
 _MAX_REGIONS: Final = 200

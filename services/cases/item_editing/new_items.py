@@ -13,11 +13,11 @@ from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.templates import Copier, Named
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, commands, queries, store
 from services.cases.item_editing.bundles.proposals import with_proposal
 from services.cases.item_editing.domain import Draft
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error, require_text
+from services.cases.rules.validation import field_error, require_text
 
 MAX_NEW_DRAFTS: Final = 500
 """How many items a department may have begun and not yet published."""

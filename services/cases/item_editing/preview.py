@@ -8,20 +8,21 @@ from typing import Any, Final, NotRequired, TypedDict
 from chassis.domain.case_responses import CaseFile
 from contracts.errors import Fault, InvalidInput
 from contracts.responses.item_editing import Problem, Source
-from services.cases import filing, validation
-from services.cases import queries as case_queries
-from services.cases.case_number import filing_day
+from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, granted_in
 from services.cases.catalogue.source.compiler import missing_to_open
 from services.cases.catalogue.source.question_compiler import compile_questions
 from services.cases.catalogue.validation import item_rules
-from services.cases.cross_region.issuing_authority import Issuer, name_on_results
+from services.cases.city.cross_region.issuing_authority import Issuer, name_on_results
+from services.cases.core import case_creation
+from services.cases.core.store import LoadedCase
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import domain, numbering, views
 from services.cases.item_editing import access, queries, validation_errors
-from services.cases.results import domain, numbering, views
-from services.cases.store import LoadedCase
-from services.cases.transaction import Transaction
-from services.cases.workflow.case import Case
+from services.cases.rules import validation
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow.case import Case
 
 _NUMBER: Final = "000000000000"
 """No case has this number, and no result this code."""
@@ -83,10 +84,10 @@ def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> C
         submitted_at=tx.now,
         updated_at=tx.now,
     )
-    found = LoadedCase(filing.begin(tx, case, item), answers, [], False, False, (), False, False)
+    found = LoadedCase(case_creation.begin(tx, case, item), answers, [], False, False, (), False, False)
     # reading a case records that the officer is looking at it
     with tx.session.begin_nested() as savepoint:
-        file = case_queries.file_of(replace(tx, read_catalogue=lambda: catalogue), found)
+        file = case_file.file_of(replace(tx, read_catalogue=lambda: catalogue), found)
         savepoint.rollback()
     return file
 

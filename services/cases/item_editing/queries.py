@@ -9,11 +9,11 @@ from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import list_regions, split_by_region
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, store
 from services.cases.item_editing.bundles.views import bundle_view
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.validation_errors import problems_of
-from services.cases.transaction import Transaction
 
 
 def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool = False) -> ItemDraft:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.item_editing import commands, new_items, queries, upload
 
 

@@ -12,11 +12,11 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.source import file_reader, file_validation
 from services.cases.catalogue.source.decompiler import lift
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import commands, draft_validation, queries
 from services.cases.item_editing.bundles.proposals import load_parts
 from services.cases.item_editing.domain import Draft
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error
+from services.cases.rules.validation import field_error
 
 _MAX_ERRORS: Final = 50
 

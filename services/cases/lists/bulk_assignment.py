@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases import store
-from services.cases.case_number import is_case_number
-from services.cases.casework import assignable_officers, staff_notifications
+from services.cases.core import store
+from services.cases.core.handling import assignable_officers, staff_notifications
+from services.cases.core.transaction import Transaction
 from services.cases.lists import officers, worklist
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error
-from services.cases.workflow import actions, step_rules
-from services.cases.workflow.action_context import NO_DETAILS, Details
-from services.cases.workflow.case import Case, Change
-from services.cases.workflow.permissions import ANY_VERSION, Versions
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.validation import field_error
+from services.cases.rules.workflow import actions, step_rules
+from services.cases.rules.workflow.action_context import NO_DETAILS, Details
+from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 MAX_CASES: Final = 100
 """The largest number of cases that one command may lock."""

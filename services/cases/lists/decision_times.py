@@ -10,8 +10,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts.events import CaseApproved, CaseNotAccepted, CaseRefused
-from services.cases.workflow.case import Case
-from services.cases.workflow.states import NOT_ACCEPTED
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import NOT_ACCEPTED
 
 _TIMES: Final = text(
     "SELECT number, max(at) AS decided_at FROM case_history WHERE number = ANY (:numbers) AND event = ANY (:decisions)"

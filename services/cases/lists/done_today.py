@@ -9,11 +9,11 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from chassis.util.pagination import decode_timestamp, page, require_limit
 from contracts.errors import NotPermitted
-from services.cases.case_number import is_case_number
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
 from services.cases.lists.officers import IS_DONE, WHO_ACTED, require_officers
-from services.cases.transaction import Transaction
-from services.cases.views import time_view
-from services.cases.workflow.states import SUPERVISOR
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow.states import SUPERVISOR
 
 # one press of a button may do several things, such as accepting and approving a case. The last of them is the decision
 _DONE: Final = Prepared(

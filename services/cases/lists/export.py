@@ -11,17 +11,17 @@ from typing import Any, Final
 
 from chassis.util.pagination import decode, encode, page
 from contracts.errors import NotPermitted
-from services.cases.case_number import is_case_number
-from services.cases.casework import assignable_officers
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core.handling import assignable_officers
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, time_view
 from services.cases.lists import filters, queries, store
 from services.cases.lists.decision_times import times_of_decisions
 from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope
-from services.cases.transaction import Transaction
-from services.cases.views import case_view, time_view
-from services.cases.workflow import roles, states
-from services.cases.workflow.case import Case
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
 
 OPERATOR: Final = "operator"
 PAGE_SIZE: Final = 500

@@ -11,8 +11,8 @@ from contracts import typed
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput
 from services.cases.reports.findings.domain import MAX_KEY_LENGTH, Key, read_key
-from services.cases.validation import FIRST_YEAR, LAST_YEAR, field_error, require_text
-from services.cases.workflow.states import OPEN, STATUSES
+from services.cases.rules.validation import FIRST_YEAR, LAST_YEAR, field_error, require_text
+from services.cases.rules.workflow.states import OPEN, STATUSES
 
 FILED, LIMIT, TURN = "filed", "limit", "turn"
 SORTS: Final = (FILED, LIMIT)

@@ -15,12 +15,12 @@ from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import day_of
 from contracts.regions import area_of
-from services.cases import store as cases
-from services.cases.case_number import is_case_number
-from services.cases.casework import assignable_officers
+from services.cases.core import store as cases
+from services.cases.core.handling import assignable_officers
+from services.cases.core.transaction import Transaction
 from services.cases.lists.worklist import require_officer
-from services.cases.transaction import Transaction
-from services.cases.workflow import roles, states
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles, states
 
 RESERVATION_TTL: Final = timedelta(minutes=10)
 

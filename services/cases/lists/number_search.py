@@ -9,10 +9,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts import typed
-from services.cases.external_references import store as references
-from services.cases.progress.codes import ProgressKeys
-from services.cases.results import number_blind_index
-from services.cases.transaction import Transaction
+from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core.external_references import store as references
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import number_blind_index
 
 MAX_MATCHES: Final = 200
 

@@ -10,12 +10,12 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
-from services.cases.casework.assignable_officers import ACTIVE_WITHIN
-from services.cases.casework.staff_names import in_order
-from services.cases.transaction import Transaction
-from services.cases.views import time_view
-from services.cases.workflow import states
-from services.cases.workflow.deadlines import OVERDUE
+from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN
+from services.cases.core.handling.staff_names import in_order
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.rules.workflow import states
+from services.cases.rules.workflow.deadlines import OVERDUE
 
 MAX_OFFICERS: Final = 200
 

@@ -8,17 +8,17 @@ from typing import Any
 from chassis.domain.case_responses import CaseList
 from contracts import access
 from contracts.errors import InvalidInput
-from services.cases import access_log, store
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.documents import outstanding_requests
-from services.cases.external_references import store as references
-from services.cases.partners.views import hide_ratings
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error
-from services.cases.views import case_view
-from services.cases.workflow.case import Case
-from services.cases.workflow.correction_history import requests_in
-from services.cases.workflow.states import AWAITING, ENDED
+from services.cases.core import access_log, store
+from services.cases.core.external_references import store as references
+from services.cases.core.partners.views import hide_ratings
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.documents.requirements import outstanding_requests
+from services.cases.rules.validation import field_error
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import requests_in
+from services.cases.rules.workflow.states import AWAITING, ENDED
 
 
 def list_filed(tx: Transaction, reference: str | None) -> CaseList:

@@ -12,14 +12,14 @@ from chassis.domain.region_filter import in_area
 from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
-from services.cases import validation
-from services.cases.joint import queries as joint
+from services.cases.casework import joint_case_file
+from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
 from services.cases.lists.number_search import find_cases
-from services.cases.progress.codes import ProgressKeys
-from services.cases.transaction import Transaction
-from services.cases.views import case_view
-from services.cases.workflow import roles, states
-from services.cases.workflow.case import Case
+from services.cases.rules import validation
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
 
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
 _VISIBLE: Final = (
@@ -62,7 +62,7 @@ def list_cases_of(
     values["limit"] = MAX_LIMIT + 1
     rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
     shown = rows[:MAX_LIMIT]
-    joint_views = joint.brief_views(tx, shown)
+    joint_views = joint_case_file.brief_views(tx, shown)
     items: list[CaseRow] = [
         {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")} for case in shown
     ]

@@ -16,22 +16,22 @@ from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
-from services.cases.beneficiary_name import list_named
-from services.cases.case_number import is_case_number
-from services.cases.casework import assignable_officers
-from services.cases.casework.tokenizer import tokenize
-from services.cases.external_references import store as references
-from services.cases.joint import queries as joint
+from services.cases.casework import joint_case_file
+from services.cases.core.beneficiary_name import list_named
+from services.cases.core.external_references import store as references
+from services.cases.core.handling import assignable_officers
+from services.cases.core.handling.tokenizer import tokenize
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.documents.results import number_blind_index, photos
 from services.cases.lists import filters, number_search, partner_case_status, store
 from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope, SearchMatches
 from services.cases.reports.findings import case_details
-from services.cases.results import number_blind_index, photos
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error
-from services.cases.views import case_view
-from services.cases.workflow import roles, states
-from services.cases.workflow.case import Case
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.validation import field_error
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
 
 MAX_ITEMS: Final = 50
 """The limit for items that match the words of a search. Further matches are ignored."""
@@ -74,7 +74,7 @@ def list_cases(
 
 def _row_view(tx: Transaction, rows: list[Case], scope: Scope, list_filters: Filters) -> Callable[[Case], CaseRow]:
     """Load in bulk what the reader gets with these cases, and return the function that makes the row of one."""
-    joint_views = joint.brief_views(tx, rows)
+    joint_views = joint_case_file.brief_views(tx, rows)
     is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
     named = list_named(tx, [case.number for case in rows]) if "applicant" in scope.columns else {}
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))

@@ -5,11 +5,11 @@ from __future__ import annotations
 from chassis.domain.case_responses import CasesOfPerson
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from services.cases import beneficiary_name
-from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.casework.tokenizer import tokenize
+from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core import beneficiary_name
+from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.core.handling.tokenizer import tokenize
 from services.cases.lists import export, person_search, queries, store
-from services.cases.progress.codes import ProgressKeys
 
 _NOTES_BATCH_SIZE = 500
 

@@ -22,9 +22,9 @@ from contracts.regions import significant
 from services.cases.lists import worklist_order
 from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter
-from services.cases.workflow.case import Case
-from services.cases.workflow.deadlines import DUE_SOON, OVERDUE
-from services.cases.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
+from services.cases.rules.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
 
 MAX_NOTES: Final = 200
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))

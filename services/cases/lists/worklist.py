@@ -17,25 +17,25 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
-from services.cases import validation
-from services.cases.case_number import is_case_number
-from services.cases.casework import assignable_officers, staff_departure
-from services.cases.consultations import queries as consultations
-from services.cases.consultations.store import FOR_ME
-from services.cases.declarations.queries import list_to_check
-from services.cases.documents import outstanding_requests
+from services.cases.casework.consultations import queries as consultations
+from services.cases.casework.consultations.store import FOR_ME
+from services.cases.casework.second_officer_confirmation.queries import list_waiting
+from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.documents.declarations.queries import list_to_check
+from services.cases.documents.requirements import outstanding_requests
 from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
 from services.cases.lists.filters import FILED, LIMIT, SORTS, TURN, Filters
 from services.cases.lists.queries import is_date_and_number
 from services.cases.lists.store import Scope
-from services.cases.second_officer_confirmation.queries import list_waiting
-from services.cases.transaction import Transaction
-from services.cases.views import case_view
-from services.cases.workflow import states, undelivered_request_hold
-from services.cases.workflow.case import Case
-from services.cases.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
-from services.cases.workflow.states import SUPERVISOR
+from services.cases.rules import validation
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import states, undelivered_request_hold
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
+from services.cases.rules.workflow.states import SUPERVISOR
 
 ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
@@ -117,12 +117,13 @@ def list_work(
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
-    request has not reached (`services.cases.applicant_contact`). These are in the order of their deadlines. `to-check`
-    has approved cases with unchecked declarations (`services.cases.declarations`), and `to-confirm` those for which an
-    officer waits for a colleague (`services.cases.second_officer_confirmation`). `opinions` has the cases on which the
-    actor is asked for an opinion (`services.cases.consultations`). `done` is what the actor has done today
-    (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they have
-    done. If `sort` is `filed`, open cases are listed with the newest first.
+    request has not reached (`services.cases.casework.applicant_contact`). These are in the order of their deadlines.
+    `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
+    `to-confirm` those for which an officer waits for a colleague
+    (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
+    opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`lists.done`).
+    `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
+    `filed`, open cases are listed with the newest first.
 
     `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
     one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for

@@ -11,8 +11,8 @@ from collections.abc import Iterable
 from datetime import date
 from typing import Final, NamedTuple
 
-from services.cases.workflow.case import Case
-from services.cases.workflow.states import AWAITS_APPLICANT, OPEN, RUNNING
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import AWAITS_APPLICANT, OPEN, RUNNING
 
 TODAY, MINE, COLLEAGUES, WAITING = range(4)
 

@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
 from services.cases.catalogue import yaml_loader
-from services.cases.results.domain import last_day
+from services.cases.documents.results.domain import last_day
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from gateway.i18n import CATALOGUES
-from services.cases.drafts.domain import MAX_DRAFTS
+from services.cases.filing.drafts.domain import MAX_DRAFTS
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.kiosks import UPRIGHT, WIDE, at_kiosk, require_accessible
 from tests.support.checks import accessibility

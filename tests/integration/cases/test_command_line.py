@@ -9,7 +9,7 @@ import pytest
 
 from contracts.actors import Actor
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.subscriptions import commands
+from services.cases.integrations.subscriptions import commands
 from tests.support.servers.command_line import call_command
 
 CATALOGUE = shipped()

@@ -25,10 +25,11 @@ from contracts.errors import (
     StepUpRequired,
 )
 from contracts.events import RatingGiven, RectificationOpened
-from services.cases import commands, queries
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions, case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
@@ -45,9 +46,9 @@ def citizen():
 @pytest.fixture
 def submit(cases_database, citizen):
     def submit_case(item="elderly-card", form=None, key=None, actor=citizen):
-        filing = commands.prepare_filing(CATALOGUE, actor, Application(item, form or example(item), key))
+        filing = application_checks.prepare_filing(CATALOGUE, actor, Application(item, form or example(item), key))
         with cases_database.transaction() as session:
-            return commands.submit_case(transaction(session, now=NOW), filing)
+            return submission.submit_case(transaction(session, now=NOW), filing)
 
     return submit_case
 
@@ -56,7 +57,7 @@ def submit(cases_database, citizen):
 def act(cases_database):
     def act_on_case(number, actor, action, note=None, form=None):
         with cases_database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, NOW), number, action, note=note, form=form)
+            return case_actions.act_on_case(transaction(session, actor, NOW), number, action, note=note, form=form)
 
     return act_on_case
 
@@ -65,7 +66,7 @@ def act(cases_database):
 def history(cases_database, citizen):
     def get_history(number):
         with cases_database.transaction() as session:
-            return queries.get_history(transaction(session, citizen), number)["items"]
+            return case_file.get_history(transaction(session, citizen), number)["items"]
 
     return get_history
 
@@ -88,7 +89,7 @@ def example(item="elderly-card"):
 
 def form_of(database, citizen, number):
     with database.transaction() as session:
-        return queries.get_case(transaction(session, citizen), number, None)["form"]
+        return case_file.get_case(transaction(session, citizen), number, None)["form"]
 
 
 @pytest.mark.bad_input("one meaning in another spelling: blanks, dashes, full-width digits, invisible characters")
@@ -234,12 +235,12 @@ def test_a_retry_after_the_item_has_changed_finds_the_filed_case(submit, citizen
 
     def again(actor=citizen, key="k-7", form=None, **more):
         with pytest.raises((InvalidInput, ItemVersionOutdated)):
-            commands.prepare_filing(
+            application_checks.prepare_filing(
                 catalogue, actor, Application("elderly-card", form or example(), key, item_version=1)
             )
         with cases_database.transaction() as session:
             application = Application("elderly-card", form or example(), key, **more)
-            return commands.find_filed(transaction(session, actor), application)
+            return submission.find_filed(transaction(session, actor), application)
 
     assert again()["number"] == number
     assert again(form=example() | {"full_name": "李明"}) is None
@@ -276,13 +277,15 @@ def test_a_race_on_one_idempotency_key_files_one_case(submit, events):
 
 def test_a_bad_form_is_refused_before_the_transaction(citizen):
     with pytest.raises(InvalidInput):
-        commands.prepare_filing(CATALOGUE, citizen, Application("elderly-card", {}))
+        application_checks.prepare_filing(CATALOGUE, citizen, Application("elderly-card", {}))
     with pytest.raises(InvalidInput):
-        commands.prepare_filing(CATALOGUE, citizen, Application("elderly-card", example(), "k" * 256))
+        application_checks.prepare_filing(CATALOGUE, citizen, Application("elderly-card", example(), "k" * 256))
     with pytest.raises(NotFound):
-        commands.prepare_filing(CATALOGUE, citizen, Application("dog-licence", {}))
+        application_checks.prepare_filing(CATALOGUE, citizen, Application("dog-licence", {}))
     with pytest.raises(NotPermitted):
-        commands.prepare_filing(CATALOGUE, Actor(subject="p", client="p"), Application("elderly-card", example()))
+        application_checks.prepare_filing(
+            CATALOGUE, Actor(subject="p", client="p"), Application("elderly-card", example())
+        )
 
 
 def test_the_life_of_a_case(submit, act, history, events, citizen):
@@ -351,7 +354,7 @@ def test_a_correction_without_a_form_leaves_it_as_it_was(submit, act, cases_data
     act(number, CLERK, "request_correction", note="please hand in the lease")
     assert act(number, citizen, "correct", note="handed in at the counter")["status"] == "submitted"
     with cases_database.transaction() as session:
-        assert queries.get_case(transaction(session, citizen), number)["form"] == example()
+        assert case_file.get_case(transaction(session, citizen), number)["form"] == example()
 
 
 def test_acting_on_an_unknown_case_raises_not_found(act):
@@ -395,8 +398,8 @@ def test_a_rating_precedes_its_rectification_whichever_event_arrives_first(
         act(number, OFFICER, "approve")
         opened = replace(rated(number, citizen), data=RectificationOpened(f"r{is_late}", number, *about, score=2))
         steps = [
-            (commands.handle_rating, rated(number, citizen)),
-            (commands.handle_rectification, opened),
+            (rating_event_handler.handle_rating, rated(number, citizen)),
+            (rectification_event_handler.handle_rectification, opened),
         ]
         for take_over, envelope in reversed(steps) if is_late else steps:
             with cases_database.transaction() as session:
@@ -409,7 +412,7 @@ def test_a_rating_joins_the_shared_history(submit, act, history, events, citizen
     act(number, CLERK, "accept")
     act(number, OFFICER, "approve")
     with cases_database.transaction() as session:
-        commands.handle_rating(transaction(session, now=NOW), rated(number, citizen))
+        rating_event_handler.handle_rating(transaction(session, now=NOW), rated(number, citizen))
     assert history(number)[-1] == {
         "sequence": 5,
         "at": "2026-03-02T23:30:00Z",

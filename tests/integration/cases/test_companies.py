@@ -8,27 +8,28 @@ import pytest
 
 from contracts.actors import Actor, Mandate
 from contracts.errors import DEREGISTERED, OWN_CASE, PERSONS_ONLY, InvalidInput, NotFound, NotPermitted, TooManyDrafts
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.attachments import domain as attachments
-from services.cases.attachments.begin_upload import begin_attachment
-from services.cases.beneficiary_name import list_named, named_view
-from services.cases.casework import advisers, assignable_officers
+from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.drafts import commands as drafts
-from services.cases.drafts.queries import get_draft, list_drafts
-from services.cases.drafts.renewal import renew_certificate
-from services.cases.evidence import consent
-from services.cases.evidence.domain import Source
+from services.cases.core.beneficiary_name import list_named, named_view
+from services.cases.core.handling import advisers, assignable_officers
+from services.cases.core.store import load_case, load_form
+from services.cases.documents.attachments import domain as attachments
+from services.cases.documents.attachments.begin_upload import begin_attachment
+from services.cases.documents.evidence import consent
+from services.cases.documents.evidence.domain import Source
+from services.cases.documents.prefilling.queries import get_known_answers
+from services.cases.documents.results.queries import get_result, list_certificates, verify
+from services.cases.documents.results.rate_limits import ResultKeys
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.drafts.queries import get_draft, list_drafts
+from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists import queries as lists
-from services.cases.my_cases import queries as overview
-from services.cases.prefilling.queries import get_known_answers
-from services.cases.progress import store as progress
-from services.cases.results.queries import get_result, list_certificates, verify
-from services.cases.results.rate_limits import ResultKeys
-from services.cases.store import load_case, load_form
+from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.transactions import opened
 
 CODE, NAME = "91350100M000100Y43", "青竹餐饮有限公司"
@@ -81,16 +82,16 @@ def number(do, handler):
     """A case that one member has drafted, and another has filed."""
     draft = str(uuid.uuid4())
     do(replace(handler, act="a"), drafts.begin_draft, draft, "food", A, {})
-    return do(handler, commands.submit_draft, draft)["number"]
+    return do(handler, submission.submit_draft, draft)["number"]
 
 
 def test_a_colleague_takes_over_and_the_company_gets_the_certificate(do, handler, number):
-    do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
-    do(handler, commands.act_on_case, number, "correct")
-    do(OFFICER, commands.act_or_decide, number, "accept_and_approve")
+    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    do(handler, case_actions.act_on_case, number, "correct")
+    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve")
     assert [each["named"] for each in do(handler, list_certificates, None, None)["items"]] == [NAME]
     with pytest.raises(NotFound):
-        do(Actor("a", "web"), queries.get_case, number)
+        do(Actor("a", "web"), case_file.get_case, number)
     assert not do(handler, lambda tx: progress.list_access(tx.session, [number]))[number].is_open
 
 
@@ -105,8 +106,8 @@ def test_a_handler_lists_only_the_cases_of_their_services(do, handler, number, i
 def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expected):
     actor = Actor(f"{prefix}{uuid.uuid4()}", "web", scopes=("cases",), act="a" if prefix else None, acr=2)
     form = CATALOGUE.get("paperless").description["example"] | FORM | {"full_name": A["name"]}
-    filing = commands.prepare_filing(CATALOGUE, actor, Application("paperless", form))
-    number = do(actor, commands.submit_case, filing)["number"]
+    filing = application_checks.prepare_filing(CATALOGUE, actor, Application("paperless", form))
+    number = do(actor, submission.submit_case, filing)["number"]
     assert do(actor, list_named, [number]) == {number: expected}
     assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form))["named"] == expected
 
@@ -117,12 +118,12 @@ def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(d
     assert [each["named"] for each in do(handler, list_drafts)["items"]] == [NAME]
     shown = do(handler, get_draft, draft)["draft"]
     saved = do(handler, drafts.save_draft, draft, None, shown["form"], 0)
-    number = do(handler, commands.submit_draft, draft)["number"]
-    do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
-    case, file = do(handler, queries.get_case, number), do(handler, queries.get_case_file, number)
+    number = do(handler, submission.submit_draft, draft)["number"]
+    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+    case, file = do(handler, case_file.get_case, number), do(handler, case_file.get_case_file, number)
     assert whole not in str([shown, saved, case, file | {"item": None}])
-    do(handler, commands.act_on_case, number, "correct", form=case["form"])
-    assert do(OFFICER, queries.get_case, number)["form"]["id_number"] == whole
+    do(handler, case_actions.act_on_case, number, "correct", form=case["form"])
+    assert do(OFFICER, case_file.get_case, number)["form"]["id_number"] == whole
 
 
 def test_a_number_that_is_being_typed_comes_back_as_it_is(do, handler):
@@ -137,45 +138,45 @@ def test_a_new_form_has_nothing_of_a_colleague(do, handler, number):
 
 def test_a_company_cannot_apply_for_what_is_for_persons(do, handler):
     with pytest.raises(NotPermitted, match=PERSONS_ONLY):
-        commands.prepare_filing(CATALOGUE, handler, Application("elderly-card", {}))
+        application_checks.prepare_filing(CATALOGUE, handler, Application("elderly-card", {}))
     with pytest.raises(NotPermitted, match=PERSONS_ONLY):
         do(handler, drafts.begin_draft, str(uuid.uuid4()), "elderly-card", A, {})
 
 
 def test_a_deregistered_company_cannot_file(do, handler):
-    filing = commands.prepare_filing(
+    filing = application_checks.prepare_filing(
         CATALOGUE, handler, Application("food", CATALOGUE.get("food").description["example"])
     )
     account = A | {"company": FACTS | {"is_deregistered": True}}
     with pytest.raises(NotPermitted, match=DEREGISTERED):
-        do(handler, commands.submit_case, filing, account=account)
+        do(handler, submission.submit_case, filing, account=account)
 
 
 def filing_of(actor, item, answers, **more):
     form = CATALOGUE.get(item).description["example"] | FORM | answers
-    return commands.prepare_filing(CATALOGUE, actor, Application(item, form, **more))
+    return application_checks.prepare_filing(CATALOGUE, actor, Application(item, form, **more))
 
 
 @pytest.mark.parametrize(("field", "other"), [("credit_code", "91511602MA0000001P"), ("company_name", "别家有限公司")])
 def test_a_company_neither_files_nor_corrects_in_anothers_name(do, handler, number, field, other):
-    do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
+    do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
     filed = do(handler, lambda tx: load_form(tx.session, number))
     with pytest.raises(InvalidInput) as filing:
-        do(handler, commands.submit_case, filing_of(handler, "food", {field: other}), account=A)
+        do(handler, submission.submit_case, filing_of(handler, "food", {field: other}), account=A)
     with pytest.raises(InvalidInput) as correction:
-        do(handler, commands.act_on_case, number, "correct", form=filed | {field: other}, account=A)
+        do(handler, case_actions.act_on_case, number, "correct", form=filed | {field: other}, account=A)
     refusal = [{"pointer": f"/form/{field}", "rule": "ownCompany", "value": True}]
     assert filing.value.faults == correction.value.faults == refusal
     assert len(do(handler, lists.list_cases, None, 10)["items"]) == 1
     assert do(handler, lambda tx: load_form(tx.session, number)) == filed
-    do(handler, commands.act_on_case, number, "correct", form=filed | {"full_name": "王小红"}, account=A)
+    do(handler, case_actions.act_on_case, number, "correct", form=filed | {"full_name": "王小红"}, account=A)
 
 
 def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handler, number):
     person = Actor("a", "web", scopes=("cases",), acr=2)
-    own = do(person, commands.submit_case, filing_of(person, "food", {}), account=A | {"company": None})["number"]
+    own = do(person, submission.submit_case, filing_of(person, "food", {}), account=A | {"company": None})["number"]
     for actor, case in ((handler, number), (person, own)):
-        do(OFFICER, commands.act_or_decide, case, "accept_and_approve")
+        do(OFFICER, one_step_decision.act_or_decide, case, "accept_and_approve")
         verified = do(person, verify, ResultKeys("k" * 43), do(actor, get_result, case)["code"])
         assert (verified["holder"] == NAME) is actor.is_company
         for view in (verified, do(actor, get_result, case)):
@@ -183,7 +184,7 @@ def test_verifying_names_the_company_only_if_it_holds_the_certificate(do, handle
 
 
 def test_a_renewal_has_the_companys_new_name_and_nothing_of_a_colleague(do, handler, number):
-    do(OFFICER, commands.act_or_decide, number, "accept_and_approve")
+    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve")
     renamed, later = B | {"company": FACTS | {"name": "翠竹餐饮有限公司"}}, datetime.now(UTC) + timedelta(days=360)
     draft = do(handler, renew_certificate, do(handler, get_result, number)["number"], renamed, now=later)["draft"]
     assert do(handler, get_draft, draft)["draft"]["form"] == FORM | {"company_name": "翠竹餐饮有限公司"}
@@ -191,9 +192,9 @@ def test_a_renewal_has_the_companys_new_name_and_nothing_of_a_colleague(do, hand
 
 def test_a_consent_replaces_the_upload_of_an_imported_services_licence(do, handler):
     with pytest.raises(InvalidInput, match="/documents/licence"):
-        do(handler, commands.submit_case, filing_of(handler, "imported", {}), is_whole=True, account=A)
+        do(handler, submission.submit_case, filing_of(handler, "imported", {}), is_whole=True, account=A)
     filing = filing_of(handler, "imported", {}, consents=["licence"])
-    assert not do(handler, commands.submit_case, filing, is_whole=True, account=A).get("unused_consents")
+    assert not do(handler, submission.submit_case, filing, is_whole=True, account=A).get("unused_consents")
 
 
 def test_a_company_has_ten_times_a_persons_drafts(do, handler, monkeypatch):
@@ -218,9 +219,9 @@ def test_a_member_does_not_work_on_the_case_as_an_officer(do, handler, number):
     for officer in (member, replace(OFFICER, subject="officer-3")):
         do(officer, assignable_officers.remember)
     with pytest.raises(NotPermitted, match=OWN_CASE):
-        do(member, queries.get_case_file, number, tells=True)
+        do(member, case_file.get_case_file, number, tells=True)
     with pytest.raises(InvalidInput):
-        do(OFFICER, commands.act_on_case, number, "assign", details={"to": member.subject}, versions="*")
+        do(OFFICER, case_actions.act_on_case, number, "assign", details={"to": member.subject}, versions="*")
     offered = do(OFFICER, lambda tx: advisers.list_advisers(tx, load_case(tx.session, number)))
     assert [each["subject"] for each in offered.colleagues] == ["officer-3"]
 
@@ -239,9 +240,9 @@ def test_an_imported_business_service_begins_with_the_company_but_needs_none():
 
 
 @pytest.mark.no_retry
-@pytest.mark.parametrize("read", [queries.get_case, queries.get_case_file, queries.get_history, get_result])
+@pytest.mark.parametrize("read", [case_file.get_case, case_file.get_case_file, case_file.get_history, get_result])
 def test_only_a_handler_of_the_service_reads_the_case(do, handler, number, read):
-    do(OFFICER, commands.act_or_decide, number, "accept_and_approve")
+    do(OFFICER, one_step_decision.act_or_decide, number, "accept_and_approve")
     assert do(replace(handler, mandate=Mandate(items=("road", "food"))), read, number)
     of_other_service, ex_member = replace(handler, mandate=Mandate(items=("road",))), Actor("a", "web")
     for actor in (of_other_service, ex_member, replace(OFFICER, represents=(handler.subject,))):

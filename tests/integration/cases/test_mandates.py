@@ -9,10 +9,11 @@ from sqlalchemy import text
 
 from contracts.actors import Actor, Mandate
 from contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.casework import assignable_officers
+from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core.handling import assignable_officers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
 from tests.support.cases.transactions import transaction
@@ -40,9 +41,9 @@ def agent(citizen):
 def submit(cases_database, citizen):
     def submit_case(item, actor=None):
         form = CATALOGUE.get(item).description["example"]
-        filing = commands.prepare_filing(CATALOGUE, actor or citizen, Application(item, form))
+        filing = application_checks.prepare_filing(CATALOGUE, actor or citizen, Application(item, form))
         with cases_database.transaction() as session:
-            return commands.submit_case(transaction(session, now=NOW), filing)["number"]
+            return submission.submit_case(transaction(session, now=NOW), filing)["number"]
 
     return submit_case
 
@@ -63,9 +64,9 @@ def seen(cases_database):
 
 def opens(session, actor, number):
     for read in (
-        lambda: queries.get_case(transaction(session, actor), number),
-        lambda: queries.get_case_file(transaction(session, actor), number),
-        lambda: queries.get_history(transaction(session, actor), number),
+        lambda: case_file.get_case(transaction(session, actor), number),
+        lambda: case_file.get_case_file(transaction(session, actor), number),
+        lambda: case_file.get_history(transaction(session, actor), number),
     ):
         try:
             read()
@@ -104,14 +105,14 @@ def test_a_guardian_sees_all(submit, agent, seen):
 def test_an_agent_acts_on_no_other_case(submit, agent, cases_database):
     mine, other = submit("elderly-card"), submit("elderly-card")
     with cases_database.transaction() as session, pytest.raises(NotFound):
-        commands.act_on_case(transaction(session, agent(case=mine), now=NOW), other, "withdraw")
+        case_actions.act_on_case(transaction(session, agent(case=mine), now=NOW), other, "withdraw")
 
 
 def test_the_history_shows_that_an_agent_acted_and_stores_who(submit, agent, cases_database, citizen):
     number = submit("elderly-card", agent(item="elderly-card"))
     with cases_database.transaction() as session:
-        commands.act_on_case(transaction(session, agent(case=number), now=NOW), number, "withdraw")
-        history = queries.get_history(transaction(session, citizen), number)["items"]
+        case_actions.act_on_case(transaction(session, agent(case=number), now=NOW), number, "withdraw")
+        history = case_file.get_history(transaction(session, citizen), number)["items"]
         stored = session.execute(
             text("SELECT actor_subject FROM case_history WHERE number = :n"), {"n": number}
         ).scalars()
@@ -133,9 +134,9 @@ def test_only_the_applicants_side_learns_who_acted(cases_database, submit, agent
     number = submit("elderly-card", agent(item="elderly-card"))
     with cases_database.transaction() as session:
         for reader, expected in ((citizen, "the-agent"), (agent(item="elderly-card"), "the-agent"), (OFFICER, None)):
-            entry = queries.get_case_file(transaction(session, reader), number)["history"][0]
+            entry = case_file.get_case_file(transaction(session, reader), number)["history"][0]
             assert (entry["actor"], entry.get("agent")) == ("agent", expected)
-        entry = queries.get_history(transaction(session, citizen), number)["items"][0]
+        entry = case_file.get_history(transaction(session, citizen), number)["items"][0]
         assert "agent" not in entry
 
 
@@ -158,23 +159,23 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
     do(officer, assignable_officers.remember)
     number = submit("elderly-card", as_agent if known_from == "filing" else None)
     if known_from == "later act":
-        do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
-        do(as_agent, commands.act_on_case, number, "correct")
+        do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
+        do(as_agent, case_actions.act_on_case, number, "correct")
     for action in ("accept", "accept_and_approve", "claim"):
         with pytest.raises(NotPermitted) as refused:
-            do(officer, commands.act_or_decide, number, action)
+            do(officer, one_step_decision.act_or_decide, number, action)
         assert OWN_CASE in refused.value.args
     with pytest.raises(NotPermitted) as refused:
-        do(officer, queries.get_case_file, number, tells=True)
+        do(officer, case_file.get_case_file, number, tells=True)
     assert refused.value.args == ("get_case_file", OWN_CASE)
     assert number in offered(OFFICER)
     assert number not in offered(officer)
     with pytest.raises(InvalidInput):
-        do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+        do(OFFICER, case_actions.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
     if known_from == "token":
         # their last request was before the mandate began
         do(replace(officer, represents=()), assignable_officers.remember)
-        do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+        do(OFFICER, case_actions.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
         assert do(officer, worklist.list_work, shown="mine", cursor=None, limit=None, name=None)["counts"]["mine"] == 0
-    assert do(as_agent, queries.get_case_file, number)["case"]["number"] == number
-    assert do(OFFICER, commands.act_on_case, number, "accept")["status"] == "accepted"
+    assert do(as_agent, case_file.get_case_file, number)["case"]["number"] == number
+    assert do(OFFICER, case_actions.act_on_case, number, "accept")["status"] == "accepted"

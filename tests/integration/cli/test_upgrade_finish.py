@@ -11,8 +11,8 @@ from cli.common.process_status import ProcessStatus
 from contracts.release import VERSION
 from services.cases.catalogue import publishing, yaml_loader
 from services.cases.catalogue.source.file_validation import check_files
-from services.cases.partners import store as partners
-from services.cases.partners.domain import FilingAgreement
+from services.cases.core.partners import store as partners
+from services.cases.core.partners.domain import FilingAgreement
 from tests.support.factories.encryption_keys import KEY
 from tests.support.servers.command_line import call_command
 

@@ -14,13 +14,15 @@ from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
-from services.cases import account_merge, commands, personal_data_export
-from services.cases.application_payload import Application
+from services.cases import account_merge, personal_data_export
+from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.drafts import commands as drafts
-from services.cases.drafts import queries as draft_queries
-from services.cases.drafts.domain import TTL
-from services.cases.reminders import commands as reminders
+from services.cases.filing import application_checks
+from services.cases.filing import submission as case_submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.drafts import queries as draft_queries
+from services.cases.filing.drafts.domain import TTL
 from services.notify import commands as notify_commands
 from services.notify import store as notify_store
 from services.notify.queries import list_inbox
@@ -55,10 +57,10 @@ def joined(duplicate, person):
 
 def test_cases_and_drafts_move_to_the_remaining_account(cases_database, duplicate, person):
     form = dict(CATALOGUE.get(ITEM).description["example"])
-    filing = commands.prepare_filing(CATALOGUE, duplicate, Application(ITEM, form))
+    filing = application_checks.prepare_filing(CATALOGUE, duplicate, Application(ITEM, form))
     draft = str(uuid.uuid4())
     with opened(cases_database, actor=duplicate) as tx:
-        number = commands.submit_case(tx, filing)["number"]
+        number = case_submission.submit_case(tx, filing)["number"]
         drafts.save_draft(tx, draft, ITEM, {"full_name": "陈秀英"}, 0)
     with cases_database.transaction() as session:
         account_merge.merge_accounts(session, joined(duplicate, person))
@@ -96,9 +98,9 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, pe
     form = dict(CATALOGUE.get(ITEM).description["example"])
 
     def file(actor):
-        filing = commands.prepare_filing(CATALOGUE, actor, Application(ITEM, form, "the key of a program"))
+        filing = application_checks.prepare_filing(CATALOGUE, actor, Application(ITEM, form, "the key of a program"))
         with opened(cases_database, actor=actor) as tx:
-            return commands.submit_case(tx, filing)["number"]
+            return case_submission.submit_case(tx, filing)["number"]
 
     own, first = file(person), file(duplicate)
     with cases_database.transaction() as session:

@@ -10,10 +10,11 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted
-from services.cases import commands
-from services.cases.application_payload import Application
-from services.cases.casework import assignable_officers
-from services.cases.drafts import commands as drafts
+from services.cases.casework import case_actions
+from services.cases.core.handling import assignable_officers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
 from services.notify.commands import notify_applicant
 from services.rating.encounters.commands import save_encounter
 from tests.support.cases.transactions import SHIPPED, transaction
@@ -33,8 +34,8 @@ class Counter:
         self.form = SHIPPED.get(ITEM).description["example"]
 
     def file(self, key=None):
-        filing = commands.prepare_filing(SHIPPED, self.citizen, Application(ITEM, self.form, key))
-        return self.within(self.citizen, commands.submit_case, filing)["number"]
+        filing = application_checks.prepare_filing(SHIPPED, self.citizen, Application(ITEM, self.form, key))
+        return self.within(self.citizen, submission.submit_case, filing)["number"]
 
     def within(self, actor, work, *arguments, **more):
         with self.database.transaction() as session:
@@ -75,12 +76,12 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips
 def test_query_count_of_a_staff_action(counter, before, actor, action, query_count, events):
     number = counter.file()
     for each in before:
-        counter.within(CLERK, commands.act_on_case, number, each)
+        counter.within(CLERK, case_actions.act_on_case, number, each)
     events_before = counter.events(number)
     # an officer who works here is written down once in a while
     counter.within(actor, assignable_officers.remember)
     with counting(counter.database) as statements:
-        counter.within(actor, commands.act_on_case, number, action, note="The lease is missing.")
+        counter.within(actor, case_actions.act_on_case, number, action, note="The lease is missing.")
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 

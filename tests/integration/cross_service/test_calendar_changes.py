@@ -13,11 +13,12 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, UniformCalendars
 from chassis.domain.places import Office
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.casework import deadline_timers
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.city_directory import Places
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.core.handling import deadline_timers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import MESSAGE, Step, Ticket
@@ -47,9 +48,9 @@ def number(cases_database, citizen):
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": deadline_timers.CLOCK})
     form = dict(CATALOGUE.get("elderly-card").description["example"])
-    filing = commands.prepare_filing(CATALOGUE, citizen, Application("elderly-card", form))
+    filing = application_checks.prepare_filing(CATALOGUE, citizen, Application("elderly-card", form))
     with opened(cases_database, now=NOW) as tx:
-        return commands.submit_case(tx, filing)["number"]
+        return submission.submit_case(tx, filing)["number"]
 
 
 def recalculate(database, calendars, now=NOW):
@@ -65,8 +66,8 @@ def recalculate(database, calendars, now=NOW):
 
 def seen(database, citizen, number):
     with opened(database, actor=citizen) as tx:
-        history = [entry["event"] for entry in queries.get_history(tx, number)["items"]]
-        return queries.get_case(tx, number), history.count("case.limit-moved")
+        history = [entry["event"] for entry in case_file.get_history(tx, number)["items"]]
+        return case_file.get_case(tx, number), history.count("case.limit-moved")
 
 
 def test_a_deadline_moves_once_and_emits_one_event(cases_database, citizen, number, storm):
@@ -96,7 +97,7 @@ def test_a_replica_with_the_previous_calendar_moves_nothing_back(cases_database,
 def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, citizen, number):
     params = {"details": {"until": "2026-03-04"}, "note": "The photo is dark."}
     with opened(cases_database, actor=OFFICER, now=NOW) as tx:
-        commands.act_on_case(tx, number, "request_correction", **params)
+        case_actions.act_on_case(tx, number, "request_correction", **params)
     storm = UniformCalendars(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
     assert deadline_recalculation.is_in_force(cases_database, storm)
     # the limit ends before anybody has calculated it again
@@ -127,7 +128,7 @@ def test_a_transferred_case_gets_the_working_days_of_the_region_that_has_it_now(
         offices = Places(offices=(Office("civil-affairs", region),))
         with opened(cases_database, actor=officer, now=now, calendars=WithTyphoon(), places=offices) as tx:
             details = {"to": "civil-affairs", "region": region}
-            return commands.act_on_case(tx, number, "transfer", note="lives there", details=details, versions="*")
+            return case_actions.act_on_case(tx, number, "transfer", note="lives there", details=details, versions="*")
 
     before, _ = seen(cases_database, citizen, number)
     assert before["due"]["on"] == "2026-03-03"
@@ -149,7 +150,7 @@ def test_an_action_before_the_recalculation_uses_the_new_deadline(cases_database
     before, _ = seen(cases_database, citizen, number)
     assert deadline_recalculation.is_in_force(cases_database, storm)
     with opened(cases_database, actor=OFFICER, now=NOW, calendars=storm) as tx:
-        commands.act_on_case(tx, number, "claim", versions=versions)
+        case_actions.act_on_case(tx, number, "claim", versions=versions)
     after, moved_events = seen(cases_database, citizen, number)
     assert date.fromisoformat(after["due"]["on"]) == date.fromisoformat(before["due"]["on"]) + timedelta(days=1)
     assert (moved_events, recalculate(cases_database, storm)) == (1, 0)

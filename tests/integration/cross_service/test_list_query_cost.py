@@ -1,5 +1,5 @@
 """N+1 queries: no list needs more statements if it has more rows. This file has the lists of all services, except some
-of `cases` (`tests/integration/cases/test_lists.py`)."""
+of `cases` (`tests/integration/cases/lists/test_lists.py`)."""
 
 import uuid
 from datetime import UTC, datetime, timedelta
@@ -9,31 +9,32 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
 from contracts.actors import Actor
-from services.cases import commands, encryption, personal_data_export
-from services.cases import queries as case_queries
-from services.cases.application_payload import Application
-from services.cases.attachments import store as attachment_store
-from services.cases.attachments.domain import Attachment
-from services.cases.case_number import filing_day
-from services.cases.casework import notes
+from services.cases import personal_data_export
+from services.cases.casework import case_file, joint_case_file
+from services.cases.casework.second_officer_confirmation import queries as second_officer_queries
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.documents import queries as document_queries
-from services.cases.drafts import commands as draft_commands
-from services.cases.drafts import queries as draft_queries
-from services.cases.evidence import consent
-from services.cases.evidence import queries as evidence_queries
-from services.cases.joint import queries as joint_queries
-from services.cases.joint_parts import store as joint_store
-from services.cases.joint_parts.domain import JointCase
-from services.cases.joint_parts.store import PendingPart
+from services.cases.core import encryption
+from services.cases.core.handling import notes
+from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.joint_parts.domain import JointCase
+from services.cases.core.joint_parts.store import PendingPart
+from services.cases.documents.attachments import store as attachment_store
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.evidence import consent
+from services.cases.documents.evidence import queries as evidence_queries
+from services.cases.documents.requirements import queries as document_queries
+from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results import store as result_store
+from services.cases.documents.results.domain import Content, Result
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as draft_commands
+from services.cases.filing.drafts import queries as draft_queries
+from services.cases.integrations.subscriptions import queries as subscription_queries
+from services.cases.integrations.webhooks import queries as webhook_queries
 from services.cases.lists import person_search
-from services.cases.results import queries as result_queries
-from services.cases.results import store as result_store
-from services.cases.results.domain import Content, Result
-from services.cases.second_officer_confirmation import queries as second_officer_queries
+from services.cases.rules.case_number import filing_day
 from services.cases.service import CasesService
-from services.cases.subscriptions import queries as subscription_queries
-from services.cases.webhooks import queries as webhook_queries
 from services.identity.access_disputes import queries as report_queries
 from services.identity.audit_log import commands as access_log_commands
 from services.identity.audit_log import queries as access_log_queries
@@ -169,10 +170,10 @@ class Grown:
         self.officer = OFFICER
 
     def case(self, session, item="sole-trader", **more):
-        filing = commands.prepare_filing(
+        filing = application_checks.prepare_filing(
             CATALOGUE, self.of, Application(item, dict(CATALOGUE.get(item).description["example"]))
         )
-        return commands.submit_case(transaction(session, now=NOW), filing)["number"]
+        return submission.submit_case(transaction(session, now=NOW), filing)["number"]
 
     def costs(self, add, read):
         query_counts, rows = [], []
@@ -218,7 +219,7 @@ def _note(of, session, n):
 GROWN = {
     "list_notes": (
         _note,
-        lambda of, session: case_queries.list_notes(transaction(session, CLERK, NOW), of.noted)["items"],
+        lambda of, session: case_file.list_notes(transaction(session, CLERK, NOW), of.noted)["items"],
     ),
     "list_drafts": (
         _draft,
@@ -228,7 +229,7 @@ GROWN = {
     "list_own_waiting": (_held, lambda of, session: personal_data_export.list_own_waiting(transaction(session, of.of))),
     "list_joint_cases": (
         _held,
-        lambda of, session: joint_queries.list_joint_cases(transaction(session, of.of), None, None)["items"],
+        lambda of, session: joint_case_file.list_joint_cases(transaction(session, of.of), None, None)["items"],
     ),
     "list_certificates": (
         _certificate,

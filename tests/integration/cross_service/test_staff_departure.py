@@ -13,11 +13,12 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.events import StaffAppointed, StaffLeft
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.casework import assignable_officers, staff_departure
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
+from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import staff_departure as ticket_departure
 from services.rating.feedback_tickets import store as ticket_store
@@ -61,15 +62,15 @@ class Office:
 
     def claimed(self, officer, at=NOW - HOUR):
         form = dict(CATALOGUE.get("elderly-card").description["example"])
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
         with opened(self.database, now=at) as tx:
-            number = commands.submit_case(tx, filing)["number"]
+            number = submission.submit_case(tx, filing)["number"]
         self.act(number, officer, "claim", at)
         return number
 
     def act(self, number, officer, action, at=NOW, **params):
         with opened(self.database, actor=officer, now=at) as tx:
-            return commands.act_on_case(tx, number, action, **params)
+            return case_actions.act_on_case(tx, number, action, **params)
 
     def hear(self, *envelopes):
         for envelope in envelopes:
@@ -86,7 +87,7 @@ class Office:
 
     def events(self, number):
         with opened(self.database, actor=self.citizen) as tx:
-            return [(each["event"], each["actor"]) for each in queries.get_history(tx, number)["items"]]
+            return [(each["event"], each["actor"]) for each in case_file.get_history(tx, number)["items"]]
 
 
 def test_releasing_the_cases_of_a_departed_officer_is_idempotent(office, officer):
@@ -135,7 +136,7 @@ def test_an_officer_keeps_cases_only_at_a_hall_of_their_region(office, officer):
     number = office.claimed(officer)
     names = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "Hall")
     with opened(office.database) as tx:
-        region = queries.get_case(replace(tx, actor=office.citizen), number)["region"]
+        region = case_file.get_case(replace(tx, actor=office.citizen), number)["region"]
     places = Places({code: Hall(code, where, names) for code, where in (("here", region), ("there", "810000"))})
     office.hear(appointed(officer.subject, NOW, hall="here"))
     office.give_back(officer, places)

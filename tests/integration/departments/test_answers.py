@@ -21,7 +21,7 @@ from departments.credentials import AccessToken
 from departments.errors import AnswerNotSendable
 from onehall.local.environment import broker_account
 from onehall.local.platform import Platform
-from services.cases.evidence.bus_encryption_keys import AnswerKeys
+from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
 from tests.support.servers.processes import wait_until
 
 QUEUE = topology.service_queue("cases", topology.ANSWERS)

@@ -18,9 +18,9 @@ from chassis.db.database import Database
 from contracts.actors import WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.evidence_sources import agreement_commands
-from services.cases.evidence_sources.agreements import Terms
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence_sources import agreement_commands
+from services.cases.documents.evidence_sources.agreements import Terms
 from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit

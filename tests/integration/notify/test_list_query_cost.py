@@ -7,10 +7,11 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions
+from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.progress import queries as progress
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.identity.push_endpoints import commands as endpoints
 from services.notify import delivery_tracking
 from services.notify.bulletins import queries as bulletins
@@ -115,14 +116,14 @@ def test_case_statuses(cases_database, is_asked, is_late):
     clerk = Actor("carol", "hall", channel="hall", roles=("clerk",))
 
     def add():
-        filing = commands.prepare_filing(
+        filing = application_checks.prepare_filing(
             CATALOGUE, citizen, Application(item, CATALOGUE.get(item).description["example"])
         )
         with opened(cases_database, now=datetime.now(UTC)) as tx:
-            numbers.append(commands.submit_case(tx, filing)["number"])
+            numbers.append(submission.submit_case(tx, filing)["number"])
         if is_asked:
             with opened(cases_database, actor=clerk) as tx:
-                commands.act_on_case(tx, numbers[-1], "request_correction", note="because")
+                case_actions.act_on_case(tx, numbers[-1], "request_correction", note="because")
         if is_late:
             # each case is assigned to another officer
             late = text("UPDATE cases SET due_stage = 2, assignee = number WHERE number = :number")

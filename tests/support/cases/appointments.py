@@ -9,10 +9,10 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
-from services.cases import commands
-from services.cases.appointments import commands as appointments
-from services.cases.progress import store as progress
-from services.cases.reminders import commands as reminders
+from services.cases.casework import case_actions
+from services.cases.casework.appointments import commands as appointments
+from services.cases.casework.progress import store as progress
+from services.cases.casework.reminders import commands as reminders
 from tests.support.cases.second_officer import CLERK, NOW, Office
 
 VISIT = {"on": "2026-03-10", "time": "14:30", "place": "8 Renmin Road", "who": "Ms Li"}
@@ -27,7 +27,7 @@ class Visited(Office):
         self.act("accept", CLERK)
 
     def act(self, action, actor=None, at=NOW, **more):
-        self.do(actor or self.approver, commands.act_on_case, self.number, action, at=at, **more)
+        self.do(actor or self.approver, case_actions.act_on_case, self.number, action, at=at, **more)
 
     def arrange(self, appointment=VISIT, reason="inspection", actor=None, **more):
         self.do(actor or self.approver, appointments.arrange, self.number, reason, appointment, at=NOW, **more)

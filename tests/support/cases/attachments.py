@@ -16,14 +16,14 @@ from gateway.files.upload_checks import Checker
 from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.rpc.calls import Call
 from onehall.local.fakes.virus_scanner import EICAR
-from services.cases import commands as case_commands
-from services.cases.application_payload import Application
-from services.cases.attachments import begin_upload, commands, queries, reusable_files
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.documents import queries as documents
-from services.cases.drafts import commands as drafts
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import begin_upload, commands, queries, reusable_files
+from services.cases.documents.requirements import queries as documents
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
 from tests.support.cases.transactions import opened
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
@@ -62,7 +62,7 @@ ENTRYPOINTS: dict[str, Any] = {
     "forget_attachments": commands.forget_attachments,
     "save_draft": drafts.save_draft,
     "delete_draft": drafts.delete_draft,
-    "submit_draft": case_commands.submit_draft,
+    "submit_draft": submission.submit_draft,
 }
 
 
@@ -120,8 +120,8 @@ class Hall:
     def _submit_case(
         self, tx: Transaction, item: str, form: Any, key: str | None = None, account: Any = None, **named: Any
     ) -> Any:
-        filing = case_commands.prepare_filing(self.catalogue, tx.actor, Application(item, form, key, **named))
-        return case_commands.submit_case(
+        filing = application_checks.prepare_filing(self.catalogue, tx.actor, Application(item, form, key, **named))
+        return submission.submit_case(
             replace(tx, read_catalogue=lambda: self.catalogue), filing, is_whole=named.get("documents") is not None
         )
 

@@ -6,10 +6,11 @@ import uuid
 from datetime import UTC, datetime
 
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases.application_payload import Application
-from services.cases.results import commands as results
-from services.cases.results import queries
+from services.cases.casework import case_actions
+from services.cases.documents.results import commands as results
+from services.cases.documents.results import queries
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import SHIPPED, opened
 
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
@@ -30,15 +31,15 @@ class Holder:
     def file(self, day, declarations=(), **answers):
         form = SHIPPED.get("residence-permit").description["example"] | answers
         application = Application("residence-permit", form, declarations=declarations)
-        filing = commands.prepare_filing(SHIPPED, self.citizen, application)
+        filing = application_checks.prepare_filing(SHIPPED, self.citizen, application)
         with opened(self.database, now=at(day)) as tx:
-            number = commands.submit_case(tx, filing)["number"]
+            number = submission.submit_case(tx, filing)["number"]
         self.act(number, "accept", day, CLERK)
         return number
 
     def act(self, number, action, day, actor=SUPERVISOR, **details):
         with opened(self.database, actor=actor, now=at(day, 3)) as tx:
-            commands.act_on_case(tx, number, action, note="because", versions="*", details=details or None)
+            case_actions.act_on_case(tx, number, action, note="because", versions="*", details=details or None)
 
     def granted(self, day, **answers):
         number = self.file(day, **answers)

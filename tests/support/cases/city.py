@@ -10,9 +10,10 @@ from pydantic import SecretStr
 from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
 from contracts.actors import Actor
-from services.cases import base, city_entrypoints
+from services.cases import city_entrypoints
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.city.cache import LiveCity
+from services.cases.core import base
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings
 from tests.support.factories.encryption_keys import KEY

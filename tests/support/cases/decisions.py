@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from contracts.actors import Actor
-from services.cases.workflow.case import Case
+from services.cases.rules.workflow.case import Case
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from services.cases.workflow.case import Case
+from services.cases.rules.workflow.case import Case
 
 AT = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 

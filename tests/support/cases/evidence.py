@@ -10,12 +10,13 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.evidence import applicant_decisions, consent, queries
-from services.cases.evidence import commands as evidence
-from services.cases.evidence.source_requests_and_history import LIMIT
+from services.cases.documents.evidence import applicant_decisions, consent, queries
+from services.cases.documents.evidence import commands as evidence
+from services.cases.documents.evidence.source_requests_and_history import LIMIT
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
 CATALOGUE = shipped()
@@ -36,13 +37,13 @@ class Hall:
 
     def file(self, item="sole-trader", form=None):
         filled = form or dict(CATALOGUE.get(item).description["example"])
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, filled))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(item, filled))
         with self.database.transaction() as session:
-            return commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
+            return submission.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
 
     def act(self, number, action, actor, **options):
         with self.database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, NOW), number, action, note="so", **options)
+            return case_actions.act_on_case(transaction(session, actor, NOW), number, action, note="so", **options)
 
     def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
         with self.database.transaction() as session:

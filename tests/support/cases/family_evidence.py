@@ -6,14 +6,15 @@ from functools import partial
 
 from chassis.db import job_scheduler
 from contracts.actors import Actor
-from services.cases import commands, queries
-from services.cases import store as cases
-from services.cases.application_payload import Application
-from services.cases.casework import deadline_timers
-from services.cases.evidence import applicant_decisions, consent, corrected_form_recheck
-from services.cases.evidence import commands as evidence
-from services.cases.evidence import queries as evidence_queries
-from services.cases.workflow.permissions import ANY_VERSION
+from services.cases.casework import case_actions, case_file
+from services.cases.core import store as cases
+from services.cases.core.handling import deadline_timers
+from services.cases.documents.evidence import applicant_decisions, consent, corrected_form_recheck
+from services.cases.documents.evidence import commands as evidence
+from services.cases.documents.evidence import queries as evidence_queries
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.shared_evidence import (
     CATALOGUE,
     CERTIFICATE_FIELDS,
@@ -42,9 +43,9 @@ class Family(Birth):
     def begin(self, item=REGISTRATION, **answers):
         own = {"applicant_id_number": ID_NUMBER} if item == REGISTRATION else {}
         self.item, form = item, CATALOGUE.get(item).description["example"] | {"birth_certificate_number": ELDER} | own
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, form | answers))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(item, form | answers))
         with self.database.transaction() as session:
-            self.case = commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
+            self.case = submission.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
         return self.case
 
     def numbers(self):
@@ -83,7 +84,7 @@ class Family(Birth):
         with self.database.transaction() as session:
             tx = transaction(session, actor, at, CATALOGUE)
             payload = {"note": "so", "versions": ANY_VERSION} | options
-            return commands.act_on_case(tx, number or self.case, action, **payload)
+            return case_actions.act_on_case(tx, number or self.case, action, **payload)
 
     def correct(self, number=None, at=NOW, **answers):
         """Let staff ask for a correction, and let the applicant make it."""
@@ -92,7 +93,7 @@ class Family(Birth):
 
     def file_of(self, actor=None):
         with self.database.transaction() as session:
-            return queries.get_case_file(transaction(session, actor or self.citizen, catalogue=CATALOGUE), self.case)
+            return case_file.get_case_file(transaction(session, actor or self.citizen, catalogue=CATALOGUE), self.case)
 
     def is_asked(self, number):
         """Return whether the hospital was asked for this part."""

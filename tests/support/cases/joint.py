@@ -7,14 +7,13 @@ from datetime import UTC, datetime
 from sqlalchemy import text
 
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases.application_payload import Application
-from services.cases.attachments import commands as attachments
-from services.cases.attachments.begin_upload import begin_attachment
+from services.cases.casework import case_actions, joint_case_file
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.joint import application_checks
-from services.cases.joint import commands as joint_commands
-from services.cases.joint import queries as joint_queries
+from services.cases.documents.attachments import commands as attachments
+from services.cases.documents.attachments.begin_upload import begin_attachment
+from services.cases.filing.application_payload import Application
+from services.cases.filing.joint import application_checks
+from services.cases.filing.joint import commands as joint_commands
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
@@ -50,7 +49,7 @@ class Birth:
 
     def read(self, actor=None):
         with self.database.transaction() as session:
-            return joint_queries.get_joint_case(
+            return joint_case_file.get_joint_case(
                 transaction(session, actor or self.citizen, catalogue=self.catalogue), self.number
             )
 
@@ -64,7 +63,7 @@ class Birth:
         part = self.parts()[item]
         officer = actor or OFFICERS[part["department"]]
         with self.database.transaction() as session:
-            commands.act_on_case(
+            case_actions.act_on_case(
                 transaction(session, officer, catalogue=self.catalogue, now=NOW),
                 part["number"],
                 action,

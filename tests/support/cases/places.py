@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from chassis.domain import places_file, service_referrals
-from services.cases.cross_region.city_directory import Places
+from services.cases.city.cross_region.city_directory import Places
 
 
 def read_places(file: Path = places_file.SHIPPED_FILE) -> Places:

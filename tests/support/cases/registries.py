@@ -17,20 +17,20 @@ from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
-from services.cases import commands as case_commands
-from services.cases.application_payload import Application
 from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.evidence import applicant_decisions, consent, queries
-from services.cases.evidence import commands as evidence
-from services.cases.evidence import store as evidence_store
-from services.cases.evidence.requests_without_agreement import release_uncovered
-from services.cases.evidence_sources import agreement_commands
-from services.cases.evidence_sources import commands as sources
-from services.cases.evidence_sources.agreements import Terms
-from services.cases.evidence_sources.tables import registry_questions
-from services.cases.registries.answer_delivery import deliver
-from services.cases.registries.worker import RegistryWorker
+from services.cases.documents.evidence import applicant_decisions, consent, queries
+from services.cases.documents.evidence import commands as evidence
+from services.cases.documents.evidence import store as evidence_store
+from services.cases.documents.evidence.requests_without_agreement import release_uncovered
+from services.cases.documents.evidence_sources import agreement_commands
+from services.cases.documents.evidence_sources import commands as sources
+from services.cases.documents.evidence_sources.agreements import Terms
+from services.cases.documents.evidence_sources.tables import registry_questions
+from services.cases.documents.registries.answer_delivery import deliver
+from services.cases.documents.registries.worker import RegistryWorker
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import ID_NUMBER, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.processes import SLOW
@@ -83,10 +83,10 @@ class Hall:
 
     def file(self, number="Z510000001", consents=None, **answers):
         form = EXAMPLE | {"birth_certificate_number": number} | answers
-        filing = case_commands.prepare_filing(CATALOGUE, self.citizen, Application(ITEM, form, consents=consents))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(ITEM, form, consents=consents))
         with self.database.transaction() as session:
             tx = transaction(session, self.citizen, id_number=self.id_number, now=self.now)
-            return case_commands.submit_case(tx, filing)["number"]
+            return submission.submit_case(tx, filing)["number"]
 
     def consent(self, case):
         with self.database.transaction() as session:

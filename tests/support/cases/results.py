@@ -9,13 +9,14 @@ from datetime import UTC, datetime
 from sqlalchemy import text
 
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
-from services.cases.results import commands as result_commands
-from services.cases.results import queries, store
-from services.cases.results.rate_limits import ResultKeys
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.documents.results import commands as result_commands
+from services.cases.documents.results import queries, store
+from services.cases.documents.results.rate_limits import ResultKeys
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import transaction
 from tests.support.factories.encryption_keys import KEY, RESULTS
 
@@ -36,14 +37,14 @@ class Office:
 
     def submit(self, item="residence-permit", **answers):
         form = CATALOGUE.get(item).description["example"] | answers
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, form))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(item, form))
         with self.database.transaction() as session:
-            return commands.submit_case(transaction(session, now=NOW), filing)["number"]
+            return submission.submit_case(transaction(session, now=NOW), filing)["number"]
 
     def act(self, number, action, actor=OFFICER, at=NOW, places=EVERYWHERE_ONE_REGION, **options):
         with self.database.transaction() as session:
             tx = transaction(session, actor, at, places=places)
-            return commands.act_on_case(tx, number, action, note="because", **options)
+            return case_actions.act_on_case(tx, number, action, note="because", **options)
 
     def decide(self, item="residence-permit", action="approve", at=NOW, **answers):
         number = self.submit(item, **answers)

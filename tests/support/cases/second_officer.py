@@ -6,11 +6,12 @@ import uuid
 from datetime import UTC, datetime, timedelta
 
 from contracts.actors import Actor
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.results import commands as results
-from services.cases.results import queries as result_queries
-from services.cases.results.rate_limits import ResultKeys
+from services.cases.casework import case_actions, case_file
+from services.cases.documents.results import commands as results
+from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results.rate_limits import ResultKeys
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.factories.encryption_keys import KEY
 
@@ -38,13 +39,15 @@ class Office:
 
     def file(self, item=PERMIT, declares=()):
         form = SHIPPED.get(item).description["example"]
-        filing = commands.prepare_filing(SHIPPED, self.citizen, Application(item, form, declarations=declares))
-        return self.do(self.citizen, commands.submit_case, filing, at=NOW)["number"]
+        filing = application_checks.prepare_filing(
+            SHIPPED, self.citizen, Application(item, form, declarations=declares)
+        )
+        return self.do(self.citizen, submission.submit_case, filing, at=NOW)["number"]
 
     def approve(self, item=PERMIT, at=NOW, **more):
         number = self.file(item, **more)
-        self.do(CLERK, commands.act_on_case, number, "accept", at=at)
-        self.do(self.approver, commands.act_on_case, number, "approve", at=at)
+        self.do(CLERK, case_actions.act_on_case, number, "accept", at=at)
+        self.do(self.approver, case_actions.act_on_case, number, "approve", at=at)
         return number
 
     def download(self, number, at=LATER):
@@ -55,7 +58,7 @@ class Office:
         return self.do(self.citizen, result_queries.get_result, number, None)["status"]
 
     def file_of(self, number, actor, at=LATER):
-        return self.do(actor, queries.get_case_file, number, at=at)
+        return self.do(actor, case_file.get_case_file, number, at=at)
 
     def request_of(self, number, actor):
         return self.file_of(number, actor)["second_officer"]["request"]

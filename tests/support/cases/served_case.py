@@ -7,11 +7,11 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput
-from services.cases import commands, queries
-from services.cases.case_system_officials import commands as officials
-from services.cases.casework import assignable_officers
+from services.cases.casework import case_file, one_step_decision
+from services.cases.casework.step_records.commands import save_step_record
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.step_records.commands import save_step_record
+from services.cases.core.handling import assignable_officers
+from services.cases.integrations.case_system_officials import commands as officials
 from tests.support.cases.attachments import ENTRYPOINTS, Hall
 from tests.support.cases.step_rules import item_with
 from tests.support.cases.transactions import opened
@@ -24,8 +24,8 @@ FAILED = {"passed": False, "defects": "犬舍没有围栏"}
 class Office(Hall):
     """A department of its own with the officers Dan and Eve, and a case that was filed on Monday, 2 March."""
 
-    _get_case_file = staticmethod(queries.get_case_file)
-    _get_step_records = staticmethod(queries.get_step_records)
+    _get_case_file = staticmethod(case_file.get_case_file)
+    _get_step_records = staticmethod(case_file.get_step_records)
     _save_step_record = staticmethod(save_step_record)
     _save_own_name = staticmethod(assignable_officers.save_own_name)
     _save_step_record_for_official = staticmethod(officials.save_step_record_for_official)
@@ -48,7 +48,9 @@ class Office(Hall):
             return command(tx, *args, **named)
 
     def _act_on_case(self, tx, number, action, note, form, details, versions):
-        return commands.act_or_decide(tx, number, action, note=note, form=form, details=details, versions=versions)
+        return one_step_decision.act_or_decide(
+            tx, number, action, note=note, form=form, details=details, versions=versions
+        )
 
     def act(self, action, actor=None, **details):
         return self.do("act_on_case", actor or self.dan, self.number, action, "so", None, details, "*")

@@ -11,18 +11,18 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
-from services.cases import commands
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import read_folder
-from services.cases.evidence import applicant_decisions, consent, joint_sharing, queries
-from services.cases.evidence import commands as evidence
-from services.cases.evidence.source_requests_and_history import LEFT, LIMIT
-from services.cases.evidence_sources import agreement_commands
-from services.cases.evidence_sources.agreements import Terms
-from services.cases.joint import application_checks
-from services.cases.joint import commands as joint_commands
-from services.cases.joint_parts import store as joint_cases
+from services.cases.core.joint_parts import store as joint_cases
+from services.cases.documents.evidence import applicant_decisions, consent, joint_sharing, queries
+from services.cases.documents.evidence import commands as evidence
+from services.cases.documents.evidence.source_requests_and_history import LEFT, LIMIT
+from services.cases.documents.evidence_sources import agreement_commands
+from services.cases.documents.evidence_sources.agreements import Terms
+from services.cases.filing.application_payload import Application
+from services.cases.filing.joint import application_checks
+from services.cases.filing.joint import commands as joint_commands
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -173,7 +173,7 @@ class Birth:
         for action in actions:
             with self.database.transaction() as session:
                 tx = transaction(session, actor or OFFICERS[item], at, CATALOGUE)
-                commands.act_on_case(tx, self.numbers()[item], action, note="so", versions="*")
+                case_actions.act_on_case(tx, self.numbers()[item], action, note="so", versions="*")
 
     def pass_time(self, at=NOW):
         def ask_for_next(session, due):

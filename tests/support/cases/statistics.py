@@ -10,11 +10,12 @@ from sqlalchemy import text
 
 from chassis.messaging import event_history
 from contracts.actors import Actor
-from services.cases import commands
-from services.cases import store as case_store
-from services.cases.application_payload import Application
+from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core import store as case_store
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.cases.reports.statistics import queries, store
 from tests.support.cases.transactions import transaction
 
@@ -39,13 +40,13 @@ class Office:
 
     def file(self, at=NOW, region="511602"):
         form = CATALOGUE.get(self.item).description["example"]
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(self.item, form))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(self.item, form))
         offered = ServiceItem(filing.item.description | {"department": self.name, "region": region})
         filing = replace(filing, item=offered)
-        return commands.submit_case(transaction(self.session, now=at), filing)["number"]
+        return submission.submit_case(transaction(self.session, now=at), filing)["number"]
 
     def act(self, number, action, at=NOW, note=None):
-        commands.act_on_case(transaction(self.session, self.handler(number), now=at), number, action, note=note)
+        case_actions.act_on_case(transaction(self.session, self.handler(number), now=at), number, action, note=note)
 
     def handler(self, number):
         """Return an officer of the department that handles this case now."""

@@ -10,7 +10,7 @@ from chassis.db.database import Database, Session
 from contracts.actors import SYSTEM, Actor
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
 from tests.support.factories.encryption_keys import CIPHERS
 
 SHIPPED = shipped()

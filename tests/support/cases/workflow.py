@@ -11,12 +11,13 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.casework import deadline_timers
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
-from services.cases.workflow.deadlines import RULES
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.core.handling import deadline_timers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.rules.workflow.deadlines import RULES
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
@@ -44,9 +45,9 @@ class Work:
 
     def submit(self, at=NOW, calendars=WEEKDAYS_EVERYWHERE):
         form = dict(CATALOGUE.get("elderly-card").description["example"])
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
         with self.database.transaction() as session:
-            case = commands.submit_case(transaction(session, now=at, calendars=calendars), filing)
+            case = submission.submit_case(transaction(session, now=at, calendars=calendars), filing)
         return case["number"]
 
     def act(
@@ -62,7 +63,7 @@ class Work:
     ):
         with self.database.transaction() as session:
             tx = transaction(session, actor, at, calendars=calendars, places=places)
-            return commands.act_on_case(tx, number, action, note=note, **asked)
+            return case_actions.act_on_case(tx, number, action, note=note, **asked)
 
     def pass_time(self, now):
         def handle(session, due):
@@ -79,7 +80,7 @@ class Work:
 
     def history(self, number):
         with self.database.transaction() as session:
-            return queries.get_history(transaction(session, self.citizen), number)["items"]
+            return case_file.get_history(transaction(session, self.citizen), number)["items"]
 
     def events(self, number):
         return [entry["event"] for entry in self.history(number)]

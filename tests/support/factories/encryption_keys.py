@@ -1,7 +1,7 @@
 """The keys with which a service encrypts data, for tests that call its functions without the service. They decrypt
 nothing elsewhere."""
 
-from services.cases.encryption import ciphers_of
+from services.cases.core.encryption import ciphers_of
 
 KEY = "A" * 43
 CIPHERS = ciphers_of(KEY)

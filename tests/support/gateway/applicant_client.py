@@ -7,7 +7,7 @@ from html.parser import HTMLParser
 from typing import Any
 
 from chassis.domain.case_responses import DraftView
-from services.cases import validation
+from services.cases.rules import validation
 from tests.support.gateway.fakes import CASE, ITEM, NAME, GatewayClient, documents_of
 
 KEY = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"

@@ -7,7 +7,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import LOCAL, add_months, age_on, birthday
-from services.cases.eligibility.domain import unmet_conditions
+from services.cases.filing.eligibility.domain import unmet_conditions
 from services.identity.mandates.domain import MAJORITY, majority
 from services.identity.web_sessions.commands import _age
 

@@ -15,7 +15,7 @@ from click.testing import CliRunner
 
 from departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
 from departments.sample import decide, main, open_database, poll_photos, save, send, take
-from services.cases.workflow.states import ACTIONS
+from services.cases.rules.workflow.states import ACTIONS
 from tests.support.messaging.department_broker import event
 
 OFFICIAL = ("8017", "欧阳明")

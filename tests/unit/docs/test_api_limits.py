@@ -18,15 +18,15 @@ from gateway.http import uvicorn_protocol
 from gateway.i18n import CATALOGUES
 from gateway.problems import describe_error
 from gateway.web import csrf_and_security_headers
-from services.cases import validation
-from services.cases.attachments import domain as attachments
-from services.cases.casework import notes
-from services.cases.drafts.changes import MAX_ROWS_EVER
-from services.cases.drafts.domain import MAX_DRAFTS
+from services.cases.casework.progress.codes import PROGRESS_CASE, PROGRESS_IP
+from services.cases.core.handling import notes
+from services.cases.documents.attachments import domain as attachments
+from services.cases.documents.results.rate_limits import RESULT_DOWNLOAD, VERIFY_IP
+from services.cases.filing.drafts.changes import MAX_ROWS_EVER
+from services.cases.filing.drafts.domain import MAX_DRAFTS
+from services.cases.integrations.subscriptions import domain as subscriptions
 from services.cases.lists import bulk_assignment, export
-from services.cases.progress.codes import PROGRESS_CASE, PROGRESS_IP
-from services.cases.results.rate_limits import RESULT_DOWNLOAD, VERIFY_IP
-from services.cases.subscriptions import domain as subscriptions
+from services.cases.rules import validation
 from services.identity.rate_limits import domain as rates
 from services.rating.messages.submission import WRITING
 from services.rating.pictures.commands import SENDING

@@ -31,11 +31,11 @@ from gateway.pages.feedback import xlsx_exports
 from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
-from services.cases.evidence.unusable_consents import REASONS
-from services.cases.my_cases import domain as overview
+from services.cases.documents.evidence.unusable_consents import REASONS
+from services.cases.documents.results import domain as results
+from services.cases.lists.my_cases import domain as overview
 from services.cases.reports.findings import domain as findings
-from services.cases.results import domain as results
-from services.cases.workflow.states import (
+from services.cases.rules.workflow.states import (
     AT_HALL,
     ENDED,
     PAPER_FORMS,

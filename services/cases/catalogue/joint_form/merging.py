@@ -8,8 +8,8 @@ from decimal import Decimal
 from typing import Any, Final
 
 from contracts.questions import Condition
-from services.cases import validation
 from services.cases.catalogue.joint_form.renaming import CONDITIONS
+from services.cases.rules import validation
 
 _STRICTER: Final = {
     **dict.fromkeys(("maxLength", "maximum", "maxItems", "x-maximum"), min),

@@ -15,7 +15,6 @@ from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES, PICTURES
 from contracts.questions import Form, decimals, kind_of
 from contracts.questions.question import DECIMALS
-from services.cases import validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.result_fields import (
@@ -36,6 +35,7 @@ from services.cases.catalogue.validation import (
 )
 from services.cases.catalogue.validation.error_messages import localize
 from services.cases.catalogue.validation.memoized_validator import check_form_schema, memoized_validator
+from services.cases.rules import validation
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
 LocalizedText = dict[str, str]

@@ -10,13 +10,13 @@ from typing import Any, Final
 from contracts.errors import InvalidInput
 from contracts.questions import Condition, Form, decimals
 from contracts.typed_forms import asks_for_phone
-from services.cases import answer_validation, validation
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_form import documents
 from services.cases.catalogue.joint_form.renaming import renamed_field
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
+from services.cases.rules import answer_validation, validation
 
 Description = Mapping[str, Any]
 

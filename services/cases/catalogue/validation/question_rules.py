@@ -10,9 +10,9 @@ from contracts import typed
 from contracts.identity_documents import ID_NUMBER, KINDS
 from contracts.questions import Condition, Form, Kind, Question, conditional_documents, decimals
 from contracts.questions.question import DECIMALS, questions_of
-from services.cases.answer_validation import DOCUMENT, NOT_AFTER, TODAY
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
+from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, TODAY
 
 Errors = Iterator[tuple[str, dict[str, str]]]
 Questions = Mapping[str, Question]

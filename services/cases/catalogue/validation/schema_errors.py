@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from jsonschema import Draft202012Validator
 
-from services.cases import validation
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.catalogue.validation.error_messages import localize
+from services.cases.rules import validation
 
 Keys = tuple[str | int, ...]
 

@@ -8,10 +8,10 @@ from typing import Any
 from jsonschema import SchemaError
 
 from contracts.questions import Form
-from services.cases import validation
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.validation import error_messages, question_rules
-from services.cases.workflow.procedure import Procedure
+from services.cases.rules import validation
+from services.cases.rules.workflow.procedure import Procedure
 
 LocalizedText = dict[str, str]
 _RULES = ("form", "files", "min_days", "another_officer")

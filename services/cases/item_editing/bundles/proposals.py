@@ -12,9 +12,9 @@ from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.file_validation import can_compile
 from services.cases.catalogue.validation import joint_items
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import store, validation_errors
 from services.cases.item_editing.domain import Draft
-from services.cases.transaction import Transaction
 
 
 def part_codes(source: Source) -> list[str]:

@@ -13,8 +13,8 @@ from services.cases.catalogue.joint_form import documents, matching
 from services.cases.catalogue.joint_form.renaming import PARTNERS, renamed_field
 from services.cases.catalogue.joint_parts import Part
 from services.cases.catalogue.source.compiler import Description, compile_item, split_by_region
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing.bundles import proposals
-from services.cases.transaction import Transaction
 
 
 def bundle_view(tx: Transaction, source: Source) -> Bundle:

@@ -11,12 +11,12 @@ from contracts.regions import is_competent
 from contracts.responses.item_bundles import BundleAgreement, Text
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import compile_source
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries, store
 from services.cases.item_editing.bundles import proposals, views
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import commands
 from services.cases.item_editing.review.domain import Review
-from services.cases.transaction import Transaction
 
 
 def list_waiting(tx: Transaction) -> dict[str, Text]:

@@ -7,12 +7,12 @@ from typing import Any
 
 from contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import compile_source
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import commands, queries, store
 from services.cases.item_editing.bundles import proposals
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import checks
 from services.cases.item_editing.review.domain import Review
-from services.cases.transaction import Transaction
 
 
 def refreshed(tx: Transaction, draft: Draft) -> Draft:

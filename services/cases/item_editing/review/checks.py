@@ -13,12 +13,12 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import queries
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.store import as_json
 from services.cases.item_editing.validation_errors import as_problems, problems_across
-from services.cases.transaction import Transaction
 
 
 def basis_of(tx: Transaction, draft: Draft) -> str:

@@ -22,14 +22,14 @@ from contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import publishing
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import queries
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews, checks
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.queries import list_actions, require_readable
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error, require_text
+from services.cases.rules.validation import field_error, require_text
 
 PUBLISH: Final = "item.publish"
 _RELEASE: Final = "0.5"

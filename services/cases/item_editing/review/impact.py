@@ -12,13 +12,13 @@ from sqlalchemy import text
 from chassis.domain.working_days import day_of
 from contracts.regions import is_competent
 from contracts.responses.item_review import Impact
-from services.cases import validation
-from services.cases.attachments.store import document_in
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.eligibility.domain import condition_fields, unmet_conditions
-from services.cases.transaction import Transaction
-from services.cases.workflow.states import OPEN
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.store import document_in
+from services.cases.filing.eligibility.domain import condition_fields, unmet_conditions
+from services.cases.rules import validation
+from services.cases.rules.workflow.states import OPEN
 
 MAX_REPLAYED: Final = 200
 

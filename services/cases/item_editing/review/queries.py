@@ -14,6 +14,7 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.publishing import plan_edits
+from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews
@@ -22,7 +23,6 @@ from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.impact import impact_of
 from services.cases.item_editing.store import as_json
 from services.cases.item_editing.validation_errors import as_problems
-from services.cases.transaction import Transaction
 
 
 def require_readable(tx: Transaction, code: str) -> Draft:

@@ -15,14 +15,14 @@ from services.cases.catalogue import withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.decompiler import lift
-from services.cases.drafts.commands import notify_of_withdrawal
+from services.cases.core.transaction import Transaction
+from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import commands, queries
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review.queries import names_in
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error
-from services.cases.workflow.states import SUPERVISOR
+from services.cases.rules.validation import field_error
+from services.cases.rules.workflow.states import SUPERVISOR
 
 PAGE_SIZE: Final = 10
 

@@ -5,7 +5,7 @@ from alembic import op
 revision = "0035"
 down_revision = "0034"
 
-# the same times as in `services.cases.reminders.commands`: at nine in the morning, some days before
+# the same times as in `services.cases.casework.reminders.commands`: at nine in the morning, some days before
 _PLAN = """
     INSERT INTO schedule (name, key, due_at, next_at, data)
     SELECT '{name}', number, at, at, '{{}}' FROM (

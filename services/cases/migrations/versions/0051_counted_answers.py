@@ -1,6 +1,6 @@
 """Add a table by which staff find other cases with the same number of an invoice or of another paper.
 
-The service fills it for older cases while people work (`services.cases.duplicate_claims`).
+The service fills it for older cases while people work (`services.cases.core.duplicate_claims`).
 """
 
 from alembic import op

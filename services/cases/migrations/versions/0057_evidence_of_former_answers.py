@@ -1,7 +1,8 @@
 """End evidence when the answers change by which it was found, and find what earlier corrections have left.
 
-What evidence was found by is sealed, so the service reads it (`services.cases.evidence.corrected_form_recheck`).
-Replicas of the former release keep such evidence when they correct a form, so a trigger notes these cases, too.
+What evidence was found by is sealed, so the service reads it
+(`services.cases.documents.evidence.corrected_form_recheck`). Replicas of the former release keep such evidence when
+they correct a form, so a trigger notes these cases, too.
 """
 
 from alembic import op

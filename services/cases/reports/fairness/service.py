@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.runtime.timer import timer
-from services.cases.base import CasesBase
+from services.cases.core.base import CasesBase
 from services.cases.reports.fairness import store
 
 _BATCHES_PER_RUN = 20

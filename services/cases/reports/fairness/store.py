@@ -21,9 +21,9 @@ from chassis.domain.working_days import day_of
 from contracts.actors import is_company
 from contracts.errors import NotFound
 from contracts.events import CaseApproved, CaseRefused
+from services.cases.core.transaction import Transaction
 from services.cases.reports.fairness.domain import Sums, groups_of
-from services.cases.transaction import Transaction
-from services.cases.workflow import states
+from services.cases.rules.workflow import states
 
 BATCH_SIZE: Final = 1_000
 _DECISIONS: Final = (CaseApproved.type, CaseRefused.type)

@@ -21,13 +21,13 @@ from contracts.events import (
     CaseSubmitted,
 )
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
 from services.cases.reports.findings.documents import REQUEST_EVENTS, File, requested_documents
 from services.cases.reports.findings.domain import COUNTER, DOCUMENT, FILED, SLOW
 from services.cases.reports.findings.slow_steps import ENDS, MOVED, slow_steps
 from services.cases.reports.findings.store import Counted, Finding
-from services.cases.transaction import Transaction
-from services.cases.workflow import states
+from services.cases.rules.workflow import states
 
 EVENT_BATCH_SIZE: Final = 500
 CASE_BATCH_SIZE: Final = 200

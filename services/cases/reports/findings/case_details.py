@@ -8,15 +8,15 @@ from typing import Any, Final, NamedTuple
 from chassis.domain.case_responses import FindingDetails
 from chassis.domain.working_days import day_of
 from contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished
-from services.cases.casework import assignable_officers
+from services.cases.core.handling import assignable_officers
+from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
 from services.cases.reports.findings.documents import REQUEST_EVENTS
 from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
 from services.cases.reports.findings.queries import name_in
 from services.cases.reports.findings.slow_steps import ENDS, slow_steps
-from services.cases.transaction import Transaction
-from services.cases.workflow import states
-from services.cases.workflow.case import Case
+from services.cases.rules.workflow import states
+from services.cases.rules.workflow.case import Case
 
 _STEP_ENDS: Final = (CaseAccepted.type, CaseProvisionallyAccepted.type, CaseStepFinished.type, *ENDS)
 

@@ -21,7 +21,7 @@ from contracts.events import (
 )
 from services.cases.reports.findings.domain import MISSING, NOT_ACCEPTED, ONLY_SEEN
 from services.cases.reports.findings.slow_steps import MOVED
-from services.cases.workflow.correction_history import REQUESTS, documents_seen, undone_in
+from services.cases.rules.workflow.correction_history import REQUESTS, documents_seen, undone_in
 
 REQUEST_EVENTS: Final = (*REQUESTS, CasePhotoRequested.type)
 """The events with which staff ask the applicant for documents."""

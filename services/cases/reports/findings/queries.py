@@ -11,16 +11,16 @@ from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from contracts.regions import significant
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.failed_searches import queries as searches
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
 from services.cases.hall_queue.statistics import long_waits
+from services.cases.reports.failed_searches import queries as searches
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
 from services.cases.reports.statistics.calculations import percentile
 from services.cases.reports.statistics.params import read_month, region_for
-from services.cases.transaction import Transaction
-from services.cases.validation import require_text
-from services.cases.views import time_view
-from services.cases.workflow.states import SUPERVISOR
+from services.cases.rules.validation import require_text
+from services.cases.rules.workflow.states import SUPERVISOR
 
 OPERATOR: Final = "operator"
 

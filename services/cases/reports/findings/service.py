@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.runtime.timer import timer
-from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.reports.findings import aggregation, queries
 
 _BATCHES_PER_RUN = 20

@@ -37,7 +37,7 @@ from contracts.events import (
     CorrectionRequested,
 )
 from services.cases.reports.findings.domain import APPLICANT, DEPARTMENT, REGISTER, STAFF
-from services.cases.workflow.procedure import Procedure, Step
+from services.cases.rules.workflow.procedure import Procedure, Step
 
 MOVED: Final = (CaseTransferred.type, CaseTakenOver.type)
 """The events after which somebody else is responsible for the case. What was before them is not their fault."""

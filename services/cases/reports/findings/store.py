@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
-from services.cases.attachments.domain import HANDED_IN
+from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.reports.findings.documents import File
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import Row, text
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging.event_history import after
-from services.cases.workflow.states import OPEN
+from services.cases.rules.workflow.states import OPEN
 
 MIN_CASES: Final = 10
 """The least number of cases that a finding must have."""

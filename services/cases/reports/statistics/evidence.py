@@ -12,8 +12,8 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.domain.working_days import start_of
-from services.cases.evidence.views import document_kind_name
-from services.cases.transaction import Transaction
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.views import document_kind_name
 
 MAX_ROWS: Final = 200
 

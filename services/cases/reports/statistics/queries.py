@@ -11,15 +11,15 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import significant
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
 from services.cases.reports.fairness import store as fairness
 from services.cases.reports.fairness.comparison import compare
 from services.cases.reports.statistics import evidence, store
 from services.cases.reports.statistics.calculations import counts_of, times_of
 from services.cases.reports.statistics.params import read_month, region_for
-from services.cases.transaction import Transaction
-from services.cases.validation import field_error, require_text
-from services.cases.views import time_view
-from services.cases.workflow import roles, states
+from services.cases.rules.validation import field_error, require_text
+from services.cases.rules.workflow import roles, states
 
 MONTHS_SHOWN: Final = 12
 MAX_MONTHS: Final = 120

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from chassis.runtime.timer import timer
 from chassis.util.poll_intervals import scaled
-from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.reports.statistics import queries, store
 
 _BATCHES_PER_RUN = 40

@@ -17,8 +17,8 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
-from services.cases.workflow.deadlines import DUE_SOON, OVERDUE
-from services.cases.workflow.states import OPEN
+from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
+from services.cases.rules.workflow.states import OPEN
 
 BATCH_SIZE: Final = 5_000
 REOPENINGS_BATCH_SIZE: Final = 1_000

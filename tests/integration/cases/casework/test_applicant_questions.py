@@ -6,12 +6,12 @@ from sqlalchemy import text
 from chassis.db import feature_gates
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.filters import EventFilter, matches
-from services.cases import queries
-from services.cases.applicant_questions import commands
-from services.cases.case_system_officials import commands as officials
-from services.cases.casework import assignable_officers
-from services.cases.my_cases.at_counter import get_counter
-from services.cases.my_cases.queries import list_by_state
+from services.cases.casework import case_file
+from services.cases.casework.applicant_questions import commands
+from services.cases.core.handling import assignable_officers
+from services.cases.integrations.case_system_officials import commands as officials
+from services.cases.lists.my_cases.at_counter import get_counter
+from services.cases.lists.my_cases.queries import list_by_state
 from tests.support.cases.served_case import Office
 from tests.support.factories.sample_files import PDF, picture
 
@@ -22,7 +22,7 @@ CLERK = Actor("carol", "web", roles=("clerk",))
 
 
 class AskingOffice(Office):
-    _get_questions = staticmethod(queries.get_questions)
+    _get_questions = staticmethod(case_file.get_questions)
     _ask_applicant = staticmethod(commands.ask_applicant)
     _answer_question = staticmethod(commands.answer_question)
     _ask_for_official = staticmethod(officials.ask_for_official)

@@ -10,14 +10,15 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
-from services.cases import commands
-from services.cases.application_payload import Application
-from services.cases.casework import applicant_step_reminders, deadline_timers
+from services.cases.casework import case_actions, one_step_decision
+from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.core.handling import applicant_step_reminders, deadline_timers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
-from services.cases.my_cases import at_counter
-from services.cases.my_cases import queries as overview
-from services.cases.progress import queries as progress
+from services.cases.lists.my_cases import at_counter
+from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.appointments import Visited
 from tests.support.cases.second_officer import NOW, PERMIT
 from tests.support.cases.transactions import SHIPPED, transaction
@@ -45,8 +46,8 @@ class Paying(Visited):
 
     def file(self):
         application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, application)
-        return self.do(self.citizen, commands.submit_case, filing)["number"]
+        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, application)
+        return self.do(self.citizen, submission.submit_case, filing)["number"]
 
     def run_notice(self):
         """Run the scheduled notice, and return when it was due."""
@@ -75,7 +76,7 @@ def office(cases_database):
 def test_accept_and_approve_does_not_skip_the_applicants_step(office):
     number = office.file()
     with pytest.raises(ActionNotAllowed):
-        office.do(office.approver, commands.decide_at_once, number, "accept_and_approve")
+        office.do(office.approver, one_step_decision.decide_at_once, number, "accept_and_approve")
     file = office.file_of(number, office.approver)
     assert (file["case"]["status"], file["decisions"]) == ("submitted", ["accept_and_refuse"])
 
@@ -113,8 +114,8 @@ def test_the_lists_show_whose_turn_it_is(office):
     [entry] = office.do(replace(office.citizen, act="carol", channel="hall"), at_counter.get_counter)
     assert waiting["step"] == entry["step"] == NAME
     running = office.file()
-    office.do(office.approver, commands.act_on_case, running, "accept")
-    office.do(office.citizen, commands.act_on_case, running, "finish_step")
+    office.do(office.approver, case_actions.act_on_case, running, "accept")
+    office.do(office.citizen, case_actions.act_on_case, running, "finish_step")
     assert office.work().index(running) < office.work().index(office.number)
     assert {office.number, running} & set(office.work("waiting")) == {office.number}
 
@@ -137,8 +138,10 @@ def test_an_agent_confirms_the_step_if_the_mandate_covers_the_case(office):
 def test_only_the_partner_that_has_filed_the_case_confirms_the_step(office):
     bank, other = (Actor(each, each, scopes=(FILE_SCOPE,), organisation=each) for each in ("bank", "other"))
     application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
-    filing = replace(commands.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME)
-    office.number = office.do(bank, commands.submit_case, filing)["number"]
+    filing = replace(
+        application_checks.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME
+    )
+    office.number = office.do(bank, submission.submit_case, filing)["number"]
     office.act("accept")
     with pytest.raises(NotFound):
         office.act("finish_step", other)

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases.appointments import commands as appointments
+from services.cases.casework.appointments import commands as appointments
 from tests.support.cases.appointments import VISIT, Visited
 from tests.support.cases.second_officer import CLERK, NOW
 

@@ -9,11 +9,12 @@ from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, store
-from services.cases.casework import notes
-from services.cases.consultations import commands as opinions
-from services.cases.consultations import queries as opinion_queries
-from services.cases.documents import queries as documents
+from services.cases.casework import case_actions
+from services.cases.casework.consultations import commands as opinions
+from services.cases.casework.consultations import queries as opinion_queries
+from services.cases.core import store
+from services.cases.core.handling import notes
+from services.cases.documents.requirements import queries as documents
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
 from tests.support.cases.second_officer import CLERK, NOW, Office
@@ -66,7 +67,7 @@ def office(cases_database):
 
 
 def test_a_question_changes_neither_the_case_nor_its_clock_nor_who_has_it(office):
-    office.do(office.approver, commands.act_on_case, office.number, "claim", at=NOW)
+    office.do(office.approver, case_actions.act_on_case, office.number, "claim", at=NOW)
     before = office.case()
     office.give(office.ask())
     assert office.case() == before
@@ -92,7 +93,7 @@ def test_who_is_asked_can_read_and_do_nothing_else(office):
     assert (file["actions"], file["notes"], file["decisions"]) == ([], [], [])
     for action in ("claim", "accept", "release", "request_correction"):
         with pytest.raises(NotPermitted):
-            office.do(office.expert, commands.act_on_case, office.number, action, versions="*", note="x", at=NOW)
+            office.do(office.expert, case_actions.act_on_case, office.number, action, versions="*", note="x", at=NOW)
     with pytest.raises(NotPermitted):
         office.do(office.expert, notes.add_note, office.number, "x", at=NOW)
     with pytest.raises(NotPermitted):
@@ -147,10 +148,10 @@ def test_the_adviser_finds_the_question_in_their_worklist_and_the_asker_is_notif
 @pytest.mark.parametrize("is_missed", [False, True])
 def test_whoever_has_the_case_by_then_learns_how_a_question_ended(office, is_missed):
     """The officer who has asked gives the case to a colleague, who has to decide it."""
-    office.do(office.approver, commands.act_on_case, office.number, "claim", at=NOW)
+    office.do(office.approver, case_actions.act_on_case, office.number, "claim", at=NOW)
     opinion = office.ask()
     to = {"to": office.colleague.subject}
-    office.do(office.approver, commands.act_on_case, office.number, "assign", details=to, versions="*", at=NOW)
+    office.do(office.approver, case_actions.act_on_case, office.number, "assign", details=to, versions="*", at=NOW)
     office.pass_day(opinion) if is_missed else office.give(opinion)
     assert office.notices()[-1][1:] == ("civil-affairs", office.colleague.subject)
 
@@ -202,7 +203,7 @@ def test_a_question_that_is_taken_back_hides_the_case_from_its_department_alone(
 def test_questions_end_with_the_case(office, action):
     opinion = office.ask()
     actor = office.citizen if action == "withdraw" else office.approver
-    office.do(actor, commands.act_on_case, office.number, action, note="because", at=NOW)
+    office.do(actor, case_actions.act_on_case, office.number, action, note="because", at=NOW)
     with pytest.raises(NotFound):
         office.file_of(office.number, office.expert, at=NOW)
     with pytest.raises(ActionNotAllowed):
@@ -244,7 +245,7 @@ def test_a_wrong_question_names_the_field_and_asks_nobody(office, kwargs, pointe
 
 
 def test_only_who_works_on_the_case_asks(office):
-    office.do(office.colleague, commands.act_on_case, office.number, "claim", at=NOW)
+    office.do(office.colleague, case_actions.act_on_case, office.number, "claim", at=NOW)
     with pytest.raises(NotPermitted):
         office.ask()
     for stranger, error in ((CLERK, NotPermitted), (office.citizen, NotPermitted), (office.expert, NotFound)):
@@ -283,7 +284,7 @@ def test_the_adviser_is_notified_when_the_question_ends(office, end):
     opinion = office.ask()
     {
         "taken back": lambda: office.do(office.approver, opinions.end, office.number, opinion, at=NOW),
-        "withdrawn": lambda: office.do(office.citizen, commands.act_on_case, office.number, "withdraw", at=NOW),
+        "withdrawn": lambda: office.do(office.citizen, case_actions.act_on_case, office.number, "withdraw", at=NOW),
         "missed": lambda: office.pass_day(opinion),
         "answered": lambda: office.give(opinion),
     }[end]()

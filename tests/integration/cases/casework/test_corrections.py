@@ -13,13 +13,13 @@ from chassis.db.job_scheduler import Due
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.local.fakes.virus_scanner import EICAR
-from services.cases import commands, queries
-from services.cases.casework import deadline_timers
-from services.cases.progress.store import list_requests
-from services.cases.progress.views import missing_names
-from services.cases.reminders.commands import remind_of_unsent
-from services.cases.store import load_case
-from services.cases.workflow.permissions import ANY_VERSION
+from services.cases.casework import case_actions, case_file
+from services.cases.casework.progress.store import list_requests
+from services.cases.casework.progress.views import missing_names
+from services.cases.casework.reminders.commands import remind_of_unsent
+from services.cases.core.handling import deadline_timers
+from services.cases.core.store import load_case
+from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.attachments import CATALOGUE, EXAMPLE, OFFICER, Hall
 from tests.support.cases.transactions import transaction
 from tests.support.factories.sample_files import PDF, picture
@@ -34,14 +34,14 @@ class Desk(Hall):
         self.now += timedelta(minutes=1)
         kwargs = {"note": note, "form": form, "details": details or None, "versions": ANY_VERSION}
         with self.database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, self.now, CATALOGUE), number, action, **kwargs)
+            return case_actions.act_on_case(transaction(session, actor, self.now, CATALOGUE), number, action, **kwargs)
 
     def ask(self, number, *missing, note=None):
         return self.act(number, OFFICER, "request_correction", note, missing=list(missing))
 
     def shown(self, number, actor=OFFICER):
         with self.database.transaction() as session:
-            return queries.get_case_file(transaction(session, actor, catalogue=CATALOGUE), number)
+            return case_file.get_case_file(transaction(session, actor, catalogue=CATALOGUE), number)
 
     def refused(self, number, actor, action, **kwargs):
         with pytest.raises(InvalidInput) as refusal:

@@ -14,10 +14,11 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
-from services.cases import commands, queries
-from services.cases.application_payload import Application
-from services.cases.casework import deadline_timers
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core.handling import deadline_timers
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.old_schemas import stored_before
 
@@ -42,16 +43,16 @@ class Office:
 
     def file(self):
         form = dict(CATALOGUE.get("elderly-card").description["example"])
-        filing = commands.prepare_filing(CATALOGUE, CITIZEN, Application("elderly-card", form))
+        filing = application_checks.prepare_filing(CATALOGUE, CITIZEN, Application("elderly-card", form))
         with self.at(at(2)) as tx:
-            return commands.submit_case(tx, filing)["number"]
+            return submission.submit_case(tx, filing)["number"]
 
     def at(self, now, actor=CITIZEN):
         return opened(self.database, actor=actor, now=now, calendars=WEEKDAYS_EVERYWHERE)
 
     def act(self, number, actor, action, now, **details):
         with self.at(now, actor) as tx:
-            return commands.act_on_case(tx, number, action, note="because", details=details, versions="*")
+            return case_actions.act_on_case(tx, number, action, note="because", details=details, versions="*")
 
     def save_as_previous_release(self, number, **fields):
         assignments = ", ".join(f"{name} = :{name}" for name in fields)
@@ -71,12 +72,12 @@ class Office:
 
     def due(self, number):
         with self.at(at(2)) as tx:
-            due = queries.get_case(tx, number)["due"]
+            due = case_file.get_case(tx, number)["due"]
             return due["state"], due["on"]
 
     def moved(self, number):
         with self.at(at(2)) as tx:
-            events = [entry["event"] for entry in queries.get_history(tx, number)["items"]]
+            events = [entry["event"] for entry in case_file.get_history(tx, number)["items"]]
         return events.count("case.limit-moved")
 
     def corrected_in_the_evening(self):

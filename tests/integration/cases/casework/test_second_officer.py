@@ -9,15 +9,15 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, queries
-from services.cases.declarations import verification
+from services.cases.casework import case_actions, case_file
+from services.cases.casework.second_officer_confirmation import commands as confirmation_commands
+from services.cases.documents.declarations import verification
+from services.cases.documents.results import commands as results
+from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results import store as result_store
+from services.cases.documents.results.newer_certificate import get_newer
+from services.cases.documents.results.rate_limits import ResultKeys
 from services.cases.lists import worklist
-from services.cases.results import commands as results
-from services.cases.results import queries as result_queries
-from services.cases.results import store as result_store
-from services.cases.results.newer_certificate import get_newer
-from services.cases.results.rate_limits import ResultKeys
-from services.cases.second_officer_confirmation import commands as confirmation_commands
 from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -29,7 +29,7 @@ def office(cases_database):
 
 
 def reopen(office, number, actor, at=LATER):
-    office.do(actor, commands.act_on_case, number, "reopen", note="because", versions="*", at=at)
+    office.do(actor, case_actions.act_on_case, number, "reopen", note="because", versions="*", at=at)
 
 
 def revoke(office, number, actor, at=LATER, reason="error"):
@@ -78,7 +78,7 @@ def test_the_approver_cannot_take_back_a_downloaded_result_alone(office, take_ba
 
 def test_the_approver_cannot_take_back_a_collected_result_alone(office):
     number = office.approve("birth-registration")
-    office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"}, at=NOW)
+    office.do(CLERK, case_actions.act_on_case, number, "deliver", details={"way": "counter"}, at=NOW)
     with pytest.raises(NotPermitted):
         reopen(office, number, office.approver, at=NOW)
 
@@ -90,8 +90,8 @@ def test_another_reason_than_a_mistake_needs_two_at_any_time(office):
 
 def test_one_officer_reopens_a_refusal_because_it_takes_nothing_back(office):
     number = office.file()
-    office.do(CLERK, commands.act_on_case, number, "accept", at=NOW)
-    office.do(office.approver, commands.act_on_case, number, "refuse", note="no", at=NOW)
+    office.do(CLERK, case_actions.act_on_case, number, "accept", at=NOW)
+    office.do(office.approver, case_actions.act_on_case, number, "refuse", note="no", at=NOW)
     reopen(office, number, office.colleague)
 
 
@@ -121,7 +121,7 @@ def test_a_colleague_confirms_what_an_officer_asks_for(office, act, reason, even
         office.do(office.approver, confirmation_commands.confirm, number, request)
     office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
-    last = office.do(office.citizen, queries.get_history, number)["items"][-1]
+    last = office.do(office.citizen, case_file.get_history, number)["items"][-1]
     assert (last["event"], last["note"], last["actor"]) == (event, "wrong person", "officer")
 
 
@@ -174,7 +174,7 @@ def test_a_request_ends_when_the_case_is_reopened(office, act):
 def test_a_request_stays_when_the_applicant_collects_the_result(office):
     number = office.approve("birth-registration")
     request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
-    office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"})
+    office.do(CLERK, case_actions.act_on_case, number, "deliver", details={"way": "counter"})
     office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
 
@@ -253,7 +253,7 @@ def by_two(office, number, act, reason=None):
 
 
 def decide(office, number, actor, action="approve", **details):
-    office.do(actor, commands.act_on_case, number, action, note="because", details=details or None, versions="*")
+    office.do(actor, case_actions.act_on_case, number, action, note="because", details=details or None, versions="*")
 
 
 def execute(office, statement, number):
@@ -284,7 +284,7 @@ def test_a_replaced_certificate_is_taken_back_by_two_and_for_good(office, take_b
 @pytest.mark.attack("an officer voids the permit of somebody they do not like")
 def test_who_reopens_a_refusal_alone_cannot_replace_a_newer_permit_with_it(office):
     older = office.file()
-    office.do(CLERK, commands.act_on_case, older, "accept", at=NOW)
+    office.do(CLERK, case_actions.act_on_case, older, "accept", at=NOW)
     decide(office, older, office.approver, "refuse")
     newer = office.approve()
     reopen(office, older, office.colleague)

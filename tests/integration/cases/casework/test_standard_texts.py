@@ -9,11 +9,11 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged, VersionNeeded
-from services.cases import commands as case_commands
-from services.cases import queries as case_queries
-from services.cases.application_payload import Application
-from services.cases.standard_texts import commands, queries, store
-from services.cases.standard_texts.demo import seed_texts
+from services.cases.casework import case_file
+from services.cases.casework.standard_texts import commands, queries, store
+from services.cases.casework.standard_texts.demo import seed_texts
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 
@@ -74,10 +74,10 @@ def file(cases_database, catalogue):
     def file(language=None):
         citizen = Actor(str(uuid.uuid4()), "web")
         application = Application(ITEM, SHIPPED.get(ITEM).description["example"])
-        filing = case_commands.prepare_filing(catalogue, citizen, application)
+        filing = application_checks.prepare_filing(catalogue, citizen, application)
         account = {"language": language, "documents": []} if language else None
         with opened(cases_database, actor=citizen, catalogue=catalogue, account=account) as tx:
-            return case_commands.submit_case(tx, filing)["number"], citizen
+            return submission.submit_case(tx, filing)["number"], citizen
 
     return file
 
@@ -180,7 +180,7 @@ def test_an_officer_gets_the_texts_that_fit_the_case(call, add, file, officer):
     everywhere = add({"en": {"title": "A", "text": "All."}})
     own = add({"en": {"title": "B", "text": "This item."}}, item=ITEM, used_for="correction")
     add({"en": {"title": "C", "text": "Thank you."}}, used_for="answer")
-    texts = call(case_queries.get_case_file, officer, number)["texts"]
+    texts = call(case_file.get_case_file, officer, number)["texts"]
     assert texts == [
         {"id": own["id"], "used_for": "correction", "title": "B", "text": "This item."},
         {"id": everywhere["id"], "used_for": None, "title": "A", "text": "All."},
@@ -198,7 +198,7 @@ def test_the_note_is_in_the_language_of_the_applicant_and_in_the_officers(call, 
         ("zh-Hans", "en", "Lease", f"{chinese}\n\n{english}"),
     ):
         number, _ = file(applicant)
-        [shown] = call(case_queries.get_case_file, officer, number, None, reader)["texts"]
+        [shown] = call(case_file.get_case_file, officer, number, None, reader)["texts"]
         assert (shown["title"], shown["text"]) == (title, text), (applicant, reader)
 
 
@@ -216,9 +216,9 @@ def test_texts_take_one_statement_of_officers_and_none_of_citizens(cases_databas
     number, citizen = file()
 
     def statements(actor):
-        call(case_queries.get_case_file, actor, number)
+        call(case_file.get_case_file, actor, number)
         with counting(cases_database) as executed:
-            shown = call(case_queries.get_case_file, actor, number)
+            shown = call(case_file.get_case_file, actor, number)
         return shown, [each for each in executed if "standard_texts" in each]
 
     shown, executed = statements(citizen)

@@ -8,10 +8,10 @@ from sqlalchemy import text
 
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, InvalidInput, NotPermitted
-from services.cases.case_system_officials import commands as officials
-from services.cases.casework import assignable_officers
+from services.cases.core.handling import assignable_officers
+from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists import bulk_assignment, next_case
-from services.cases.my_cases import at_counter
+from services.cases.lists.my_cases import at_counter
 from tests.support.cases.served_case import FAILED, Office
 from tests.support.factories.sample_files import PDF
 

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 import pytest
 
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from services.cases import queries
-from services.cases.undo_entry import commands as undo_commands
+from services.cases.casework import case_file
+from services.cases.casework.undo_entry import commands as undo_commands
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
@@ -25,7 +25,7 @@ def undo(work, number, actor=CLERK, sequence=None, at=NOW):  # noqa: F811
 
 def file_of(work, number, actor=OFFICER):  # noqa: F811
     with work.database.transaction() as session:
-        return queries.get_case_file(transaction(session, actor, NOW), number)
+        return case_file.get_case_file(transaction(session, actor, NOW), number)
 
 
 def closed(work):  # noqa: F811

@@ -15,12 +15,13 @@ from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, 
 from chassis.util.pagination import encode
 from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, queries, store
-from services.cases.casework import assignable_officers, deadline_timers, notes
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.casework import case_file, one_step_decision
+from services.cases.casework.progress import queries as progress
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.core import store
+from services.cases.core.handling import assignable_officers, deadline_timers, notes
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
-from services.cases.progress import queries as progress
-from services.cases.workflow import states
+from services.cases.rules.workflow import states
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work
@@ -62,7 +63,7 @@ def test_another_department_may_not_act_and_changes_nothing(work):
 def decide(work, number, actor, name, **kwargs):
     with work.database.transaction() as session:
         tx = transaction(session, actor, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        return commands.decide_at_once(tx, number, name, **kwargs)
+        return one_step_decision.decide_at_once(tx, number, name, **kwargs)
 
 
 @pytest.mark.parametrize(("name", "decision"), [("accept_and_approve", "approved"), ("accept_and_refuse", "refused")])
@@ -380,7 +381,7 @@ def test_another_departments_case_is_forbidden_for_officers_and_not_found_for_ot
 
     def refusal(actor):
         with cases_database.transaction() as session, pytest.raises((NotFound, NotPermitted)) as raised:
-            queries.get_case_file(transaction(session, actor), number, tells=True)
+            case_file.get_case_file(transaction(session, actor), number, tells=True)
         return raised.value
 
     assert ELSEWHERE in refusal(FOREIGNER).args
@@ -407,7 +408,7 @@ def test_a_tentative_deadline_is_recalculated_when_the_years_calendar_is_publish
     def due(calendars):
         with cases_database.transaction() as session:
             deadline_timers.recalculate_deadlines(transaction(session, now=now, calendars=calendars), number)
-            return queries.get_case(transaction(session, work.citizen), number)["due"]
+            return case_file.get_case(transaction(session, work.citizen), number)["due"]
 
     found = [due(calendars) for calendars in (UNPUBLISHED, UniformCalendars(Mainland(announced)))]
     assert [(each["on"], each["is_tentative"]) for each in found] == [("2099-12-29", True), ("2099-12-30", False)]
@@ -512,7 +513,7 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
     work.act(before, me, "accept", at=NOW - timedelta(days=1))
     with work.database.transaction() as session:
         tx = transaction(session, me, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        commands.decide_at_once(tx, approved, "accept_and_approve", note="because", versions=[1])
+        one_step_decision.decide_at_once(tx, approved, "accept_and_approve", note="because", versions=[1])
     later, last = NOW + timedelta(minutes=5), NOW + timedelta(minutes=9)
     work.act(in_correction, me, "request_correction", at=later)
     work.act(accepted, me, "claim", at=last)
@@ -552,7 +553,7 @@ def test_staff_read_the_names_of_colleagues_of_their_own_department_only(work):
 
     def shown(actor):
         with work.database.transaction() as session:
-            file = queries.get_case_file(transaction(session, actor, NOW), number)
+            file = case_file.get_case_file(transaction(session, actor, NOW), number)
         by = [entry.get("actor_name") for entry in file["history"]]
         return file["assigned"], file["assigned_name"], by, [note["name"] for note in file["notes"]]
 
@@ -628,7 +629,7 @@ def test_officers_who_take_the_next_case_at_the_same_moment_get_different_ones(w
 
     def reserved_by(number, reader=OFFICER):
         with cases_database.transaction() as session:
-            return queries.get_case_file(transaction(session, reader, NOW), number)["looked_at_by"]
+            return case_file.get_case_file(transaction(session, reader, NOW), number)["looked_at_by"]
 
     with ThreadPoolExecutor(4) as pool:
         taken = dict(zip(officers, pool.map(take_concurrently, officers), strict=True))
@@ -790,7 +791,7 @@ def test_a_note_that_is_sent_twice_is_saved_once_and_may_be_written_again(work, 
         with cases_database.transaction() as session:
             notes.add_note(transaction(session, COLLEAGUE, NOW), number, "Called, no answer", 10)
     with cases_database.transaction() as session:
-        found = queries.get_case_file(transaction(session, OFFICER), number)["notes"]
+        found = case_file.get_case_file(transaction(session, OFFICER), number)["notes"]
     assert sum(each["is_mine"] for each in found) == 3
 
 
@@ -806,7 +807,7 @@ def test_notes_are_for_staff_and_for_nobody_else(work, cases_database):
             notes.add_note(transaction(session, OFFICER, NOW), number, words)
     for reader, seen in ((OFFICER, 1), (CLERK, 1), (work.citizen, 0)):
         with cases_database.transaction() as session:
-            file = queries.get_case_file(transaction(session, reader), number)
+            file = case_file.get_case_file(transaction(session, reader), number)
         assert len(file["notes"]) == seen
         assert ("last week" in str(file)) == bool(seen)
     assert "last week" not in str(work.outbox(number))

@@ -28,14 +28,15 @@ from contracts.files import MAX_BYTES, MAX_SENT
 from gateway.files.upload_streaming import part_name, receive
 from gateway.i18n import CATALOGUES
 from onehall.local.fakes.virus_scanner import EICAR
-from services.cases import commands as case_commands
-from services.cases import encryption
-from services.cases.attachments import begin_upload, commands, domain
+from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.drafts import commands as drafts
-from services.cases.evidence import applicant_decisions, consent
-from services.cases.evidence import commands as evidence
+from services.cases.core import encryption
+from services.cases.documents.attachments import begin_upload, commands, domain
+from services.cases.documents.evidence import applicant_decisions, consent
+from services.cases.documents.evidence import commands as evidence
+from services.cases.filing import submission
+from services.cases.filing.drafts import commands as drafts
 from tests.support.cases.attachments import (
     BYTES,
     CATALOGUE,
@@ -412,9 +413,7 @@ def test_files_that_come_while_their_draft_is_filed_wait_for_it(hall):
             whole = pool.submit(hall.do, "receive_part", hall.actor, under_way, 0, part_name(0), 9, True, outcome)
             late = pool.submit(hall.do, "begin_attachment", hall.actor, {"draft": draft}, "identity", "c.pdf", 9)
             wait_until("both wait", lambda: session.execute(waiting).scalar_one() == 2)
-            case = case_commands.submit_draft(
-                transaction(session, hall.actor, catalogue=CATALOGUE, now=hall.now), draft
-            )
+            case = submission.submit_draft(transaction(session, hall.actor, catalogue=CATALOGUE, now=hall.now), draft)
         assert whole.result()["status"] == "clean"
         with pytest.raises(NotFound):
             late.result()
@@ -524,7 +523,7 @@ def test_a_document_follows_after_filing_while_the_case_is_open(hall):
     assert hall.send(PDF, f"cases/{number}").status_code == 201
     assert hall.listed({"number": number})["missing"] == []
     with hall.database.transaction() as session:
-        case_commands.act_on_case(
+        case_actions.act_on_case(
             transaction(session, hall.actor, catalogue=CATALOGUE, now=hall.now), number, "withdraw"
         )
     assert hall.send(PDF, f"cases/{number}").status_code == 409
@@ -534,7 +533,7 @@ def test_what_a_case_was_accepted_without_is_supplied_with_its_files_or_at_the_c
     def act(number, actor, action, details=None):
         with hall.database.transaction() as session:
             tx = transaction(session, actor, hall.now, CATALOGUE)
-            return case_commands.act_on_case(tx, number, action, note="so", details=details)["status"]
+            return case_actions.act_on_case(tx, number, action, note="so", details=details)["status"]
 
     first, second = hall.file(), hall.file()
     for number in (first, second):
@@ -584,7 +583,7 @@ def test_what_is_fetched_need_not_be_supplied(cases_database):
             return command(tx, *args, **kwargs)
 
     def act(actor, action, details=None):
-        return do(case_commands.act_on_case, actor, number, action, note="so", details=details)["status"]
+        return do(case_actions.act_on_case, actor, number, action, note="so", details=details)["status"]
 
     act(officer, "accept_provisionally", {"missing": [{"document": document}]})
     with pytest.raises(InvalidInput):

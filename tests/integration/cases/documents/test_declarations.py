@@ -14,16 +14,18 @@ from chassis.domain.calendars import UniformCalendars
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, encryption, queries, store
-from services.cases.application_payload import Application
-from services.cases.attachments import store as files
-from services.cases.attachments.domain import Attachment
+from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.declarations import commands as declaration_commands
-from services.cases.declarations import verification
-from services.cases.documents import queries as documents
+from services.cases.core import encryption, store
+from services.cases.documents.attachments import store as files
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.declarations import commands as declaration_commands
+from services.cases.documents.declarations import verification
+from services.cases.documents.requirements import queries as documents
+from services.cases.documents.results import store as results
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
-from services.cases.results import store as results
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.encryption_keys import KEY, RESULTS
 
@@ -51,17 +53,17 @@ class Office:
 
     def file(self, *declared, item=ITEM, key=None, actor=None, is_whole=False):
         form = dict(CATALOGUE.get(item).description["example"])
-        filing = commands.prepare_filing(
+        filing = application_checks.prepare_filing(
             CATALOGUE, actor or self.citizen, Application(item, form, key, declarations=list(declared) or None)
         )
-        return self.do(commands.submit_case, filing, is_whole=is_whole)["number"]
+        return self.do(submission.submit_case, filing, is_whole=is_whole)["number"]
 
     def declare(self, number, *codes, actor=None):
         self.do(declaration_commands.declare, number, list(codes), actor=actor or self.citizen)
 
     def act(self, number, action, actor=OFFICER, note="because", **kwargs):
         kwargs = {"versions": "*"} | kwargs
-        return self.do(commands.act_on_case, number, action, actor=actor, note=note, **kwargs)
+        return self.do(case_actions.act_on_case, number, action, actor=actor, note=note, **kwargs)
 
     def hand_in(self, number, document=DOCUMENT, *, is_checked=True):
         about = (str(uuid.uuid4()), self.citizen.subject, None, number, document, "a.pdf", 1, 1, (), "uploading")
@@ -83,7 +85,7 @@ class Office:
         return self.do(documents.list_documents, {"number": number}, actor=self.citizen)
 
     def read(self, number, actor=OFFICER):
-        return self.do(queries.get_case_file, number, actor=actor)
+        return self.do(case_file.get_case_file, number, actor=actor)
 
     def history(self, number):
         return [(each["event"], each.get("details"), each["note"]) for each in self.read(number)["history"]]

@@ -9,11 +9,11 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import WORK_SCOPE, Actor
-from services.cases import commands as case_commands
-from services.cases import store
-from services.cases.attachments import begin_upload, commands
-from services.cases.case_system_officials.commands import hand_in_for_official
-from services.cases.casework import assignable_officers
+from services.cases.casework import case_actions
+from services.cases.core import store
+from services.cases.core.handling import assignable_officers
+from services.cases.documents.attachments import begin_upload, commands
+from services.cases.integrations.case_system_officials.commands import hand_in_for_official
 from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
@@ -37,7 +37,7 @@ class Office(Hall):
         assignable_officers.remember(tx)
 
     def _act(self, tx, action, **kwargs):
-        case_commands.act_on_case(tx, self.number, action, versions="*", **kwargs)
+        case_actions.act_on_case(tx, self.number, action, versions="*", **kwargs)
 
     def _hand_in_for_official(self, tx, *sent):
         return hand_in_for_official(tx, *sent)
@@ -174,7 +174,7 @@ def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
 
     def take_back(hall, tx, *sent):
         begun = begin_upload.begin_attachment(tx, *sent)
-        case_commands.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
+        case_actions.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
         return begun
 
     monkeypatch.setattr(Office, "_begin_attachment", take_back, raising=False)

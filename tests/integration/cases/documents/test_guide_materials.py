@@ -12,17 +12,19 @@ from sqlalchemy import text
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.identity_documents import ID_NUMBER as CARD
-from services.cases import commands, queries, store
-from services.cases.application_payload import Application
-from services.cases.attachments import blank_forms
-from services.cases.attachments.commands import forget_attachments, take_unwanted
+from services.cases.casework import case_file
 from services.cases.catalogue import cache
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
-from services.cases.documents.outstanding_requests import list_lacking
-from services.cases.drafts.commands import begin_draft, save_draft
-from services.cases.drafts.queries import get_draft
-from services.cases.prefilling.commands import update_identified
+from services.cases.core import store
+from services.cases.documents.attachments import blank_forms
+from services.cases.documents.attachments.commands import forget_attachments, take_unwanted
+from services.cases.documents.prefilling.commands import update_identified
+from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts.commands import begin_draft, save_draft
+from services.cases.filing.drafts.queries import get_draft
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT
@@ -60,8 +62,8 @@ def citizen(level=3):
 
 
 def submit(tx, form):
-    filing = commands.prepare_filing(tx.catalogue, tx.actor, Application(ITEM.code, form, None))
-    return store.load_case(tx.session, commands.submit_case(tx, filing, is_whole=True)["number"])
+    filing = application_checks.prepare_filing(tx.catalogue, tx.actor, Application(ITEM.code, form, None))
+    return store.load_case(tx.session, submission.submit_case(tx, filing, is_whole=True)["number"])
 
 
 def needed_in_backup(tx):
@@ -122,11 +124,11 @@ def test_only_the_offices_editors_and_supervisors_change_blanks(call, other):
 def test_level_3_needs_no_id_card_until_the_form_names_somebody_else(call):
     person = citizen()
     case = call(person, submit, FORM, account=ACCOUNT)
-    documents = call(EDITOR, queries.get_case_file, case.number)["documents"]
+    documents = call(EDITOR, case_file.get_case_file, case.number)["documents"]
     assert (documents["missing"], documents["waived"]) == ([], ["card"])
     assert call(EDITOR, list_lacking, [case]) == {case.number: []}
     call(person, update_identified, case, ITEM, FORM | {"full_name": "王小二"}, account=ACCOUNT)
-    assert call(EDITOR, queries.get_case_file, case.number)["documents"]["missing"] == ["card"]
+    assert call(EDITOR, case_file.get_case_file, case.number)["documents"]["missing"] == ["card"]
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,8 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases import commands as case_commands
-from services.cases import queries
-from services.cases.attachments import move_file
+from services.cases.casework import case_actions, case_file
+from services.cases.documents.attachments import move_file
 from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF, picture
 
@@ -18,8 +17,8 @@ OUTCOME = {"media_type": "application/pdf", "sha256": "00" * 32}
 ENTRYPOINTS |= {
     "get_attachment_for": move_file.get_attachment_for,
     "move_attachment": move_file.move_attachment,
-    "act_on_case": case_commands.act_on_case,
-    "get_case_file": queries.get_case_file,
+    "act_on_case": case_actions.act_on_case,
+    "get_case_file": case_file.get_case_file,
 }
 
 

@@ -15,9 +15,9 @@ from chassis.domain.working_days import Weekdays
 from contracts.actors import Actor, Mandate
 from contracts.city import most_bookable
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION
-from services.cases.drafts import commands as drafts
-from services.cases.drafts.queries import load_draft
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.drafts.queries import load_draft
 from services.cases.hall_queue import (
     booking_check_in,
     booking_notifications,

@@ -15,8 +15,8 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
 from services.cases import account_merge, personal_data_export
 from services.cases.city import directory
-from services.cases.cross_region.city_directory import Places
-from services.cases.drafts.commands import begin_draft
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.filing.drafts.commands import begin_draft
 from services.cases.hall_queue import counter_actions, line_schedule, retention, store, tickets
 from tests.support.cases.transactions import opened
 from tests.support.gateway.city import set_city

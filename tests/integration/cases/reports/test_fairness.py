@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from services.cases.commands import act_on_case
+from services.cases.casework.case_actions import act_on_case
+from services.cases.core.store import load_case
 from services.cases.reports.fairness import store
-from services.cases.store import load_case
 from tests.support.cases.statistics import NOW, Office
 from tests.support.cases.transactions import transaction
 

@@ -16,16 +16,17 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings
-from services.cases import commands
-from services.cases import store as case_store
-from services.cases.application_payload import Application
-from services.cases.attachments import store as files
-from services.cases.attachments.domain import Attachment
+from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store as case_store
+from services.cases.documents.attachments import store as files
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.results.photos import ask_for_photo
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
 from services.cases.lists import export
 from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals
-from services.cases.results.photos import ask_for_photo
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
@@ -54,18 +55,18 @@ class Office:
 
     def file(self, at=MONDAY, channel="app", region="511602", seen=()):
         citizen = Actor(subject=str(uuid.uuid4()), client=channel, channel=channel)
-        filing = commands.prepare_filing(
+        filing = application_checks.prepare_filing(
             SHIPPED, citizen, Application(ITEM, SHIPPED.get(ITEM).description["example"], consents=[], seen=seen)
         )
         offered = ServiceItem(filing.item.description | {"department": self.name, "region": region})
-        filed = commands.submit_case(transaction(self.session, now=at), replace(filing, item=offered))
+        filed = submission.submit_case(transaction(self.session, now=at), replace(filing, item=offered))
         return filed["number"]
 
     def act(self, number, action, at, **kwargs):
         case = case_store.load_case(self.session, number)
         actor = replace(self.supervisor, department=case.handled_by)
         tx = transaction(self.session, actor, now=at, places=PLACES)
-        return commands.act_on_case(tx, number, action, versions=[case.sequence], **kwargs)
+        return case_actions.act_on_case(tx, number, action, versions=[case.sequence], **kwargs)
 
     def decide(self, number, at, days, decision="approve"):
         """Accept a case at once, and decide it after some days."""

@@ -11,10 +11,10 @@ from sqlalchemy import text
 from chassis.domain.working_days import LOCAL
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
-from services.cases import commands
-from services.cases import store as case_store
+from services.cases.casework import case_actions
+from services.cases.core import store as case_store
 from services.cases.reports.statistics import store
-from services.cases.workflow.states import OPEN
+from services.cases.rules.workflow.states import OPEN
 from tests.support.cases.statistics import NOW, Office
 from tests.support.cases.transactions import transaction
 
@@ -119,7 +119,7 @@ def test_a_missed_deadline_counts_against_the_decision_and_reopening_starts_over
     first = office.figures()["total"]
     assert (first["within_promised"], first["within_statutory"], first["median_days"]) == (0, 0, 30)
     reopening = case_store.load_case(office.session, number)
-    commands.act_on_case(
+    case_actions.act_on_case(
         transaction(office.session, office.handler(number), now=NOW),
         number,
         "reopen",
@@ -137,7 +137,7 @@ def test_a_missed_deadline_counts_against_the_decision_and_reopening_starts_over
 def reopen(office, number, at=NOW):
     reader = transaction(office.session, office.handler(number), now=at)
     version = case_store.load_case(office.session, number).sequence
-    commands.act_on_case(reader, number, "reopen", note="after a review", versions=[version])
+    case_actions.act_on_case(reader, number, "reopen", note="after a review", versions=[version])
 
 
 @pytest.mark.parametrize(

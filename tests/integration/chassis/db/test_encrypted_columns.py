@@ -14,18 +14,18 @@ from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.key_rotation import EncryptedColumn, reencrypt
 from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as cases_columns
-from services.cases import encryption
-from services.cases.attachments import store as attachments
-from services.cases.drafts import store as drafts
-from services.cases.drafts.domain import Draft
-from services.cases.evidence import form_comparison
-from services.cases.evidence import store as evidence
-from services.cases.evidence.domain import Content, Evidence
-from services.cases.evidence_comparison import FieldComparison, Outcome
-from services.cases.evidence_sources import store as registries
-from services.cases.evidence_sources.domain import ClaimedQuestion, Registry
-from services.cases.results import store as results
-from services.cases.step_records import store as step_records
+from services.cases.casework.step_records import store as step_records
+from services.cases.core import encryption
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.evidence import form_comparison
+from services.cases.documents.evidence import store as evidence
+from services.cases.documents.evidence.domain import Content, Evidence
+from services.cases.documents.evidence_sources import store as registries
+from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Registry
+from services.cases.documents.results import store as results
+from services.cases.filing.drafts import store as drafts
+from services.cases.filing.drafts.domain import Draft
+from services.cases.rules.evidence_comparison import FieldComparison, Outcome
 from services.identity.access_disputes import domain as access_disputes
 from services.identity.access_disputes import store as reports
 from services.identity.audit_log import hash_chain as access_log

@@ -8,7 +8,7 @@ import pytest
 
 from chassis.domain.places_file import InvalidPlacesFile
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.issuing_authority import issuer_of
+from services.cases.city.cross_region.issuing_authority import issuer_of
 from tests.support.cases.places import read_places
 
 HERE, THERE = "511602", "511603"

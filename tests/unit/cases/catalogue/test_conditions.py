@@ -7,7 +7,7 @@ import pytest
 
 from services.cases.catalogue.validation.rules import errors_of
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.eligibility.domain import HELD, NOT_HELD, TOO_EARLY, TOO_LATE, unmet_conditions
+from services.cases.filing.eligibility.domain import HELD, NOT_HELD, TOO_EARLY, TOO_LATE, unmet_conditions
 
 MESSAGE = {"zh-Hans": "请等待", "zh-Hant": "請等待", "en": "Wait"}
 HALF_A_YEAR = {"field": "since", "months_ago": 6, "otherwise": MESSAGE}

@@ -1,7 +1,7 @@
 """The names and issuers of document kinds."""
 
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.evidence import views
+from services.cases.documents.evidence import views
 
 
 def test_document_kind_defined_by_an_item_has_its_own_name():

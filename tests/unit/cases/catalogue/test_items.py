@@ -7,13 +7,13 @@ import yaml
 from chassis.util.yaml_files import read_shipped
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
-from services.cases import answer_validation, validation
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Filter
 from services.cases.catalogue.publishing import digest, require_valid
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.rules import answer_validation, validation
 from services.identity.demo import DEPARTMENTS
 from tests.support.repository import ROOT
 

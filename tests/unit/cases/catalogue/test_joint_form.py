@@ -3,13 +3,13 @@
 import pytest
 import yaml
 
-from services.cases import validation
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.catalogue.source.joint_proposal import complete, own_name
 from services.cases.catalogue.validation import item_rules, joint_items
+from services.cases.rules import validation
 from tests.support.cases.bundles import PARTS, bundle_of, bundle_source, compiled, part_sources
 
 

@@ -4,11 +4,11 @@ import copy
 
 import pytest
 
+from services.cases.casework.joint_case_file import differing_answers
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import rules
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.joint.queries import differing_answers
 
 ITEMS = {item.code: item.description for item in shipped().all()}
 

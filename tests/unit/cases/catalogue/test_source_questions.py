@@ -5,9 +5,9 @@ import re
 import pytest
 
 from contracts.questions import Form
-from services.cases import validation
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.file_validation import check_files
+from services.cases.rules import validation
 from tests.support.repository import ROOT
 
 SOURCE = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/editors/questions.md").read_text(), re.DOTALL)[0]

@@ -7,12 +7,12 @@ import sys
 import pytest
 import yaml
 
-from services.cases import validation
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.catalogue.source.question_compiler import defaults
-from services.cases.duplicate_claims.domain import counted_in
+from services.cases.core.duplicate_claims.domain import counted_in
+from services.cases.rules import validation
 from tests.support.repository import ROOT
 from tests.support.servers.command_line import call_command
 

@@ -13,7 +13,7 @@ from services.cases.catalogue.in_memory import LANGUAGES, Catalogue, ServiceItem
 from services.cases.catalogue.publishing import require_valid
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.evidence.source_lookup import sources_of
+from services.cases.documents.evidence.source_lookup import sources_of
 from tests.variants import long
 
 

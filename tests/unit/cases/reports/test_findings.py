@@ -12,7 +12,7 @@ from services.cases.lists import filters
 from services.cases.lists.queries import scope_of
 from services.cases.reports.findings.domain import Key, read_key
 from services.cases.reports.findings.slow_steps import slow_steps
-from services.cases.workflow.procedure import Procedure
+from services.cases.rules.workflow.procedure import Procedure
 
 OFFICE = "civil-affairs"
 MONDAY = datetime(2026, 3, 2, 2, tzinfo=UTC)

@@ -25,7 +25,7 @@ from gateway.input_limits import MAX_COMMENT, MAX_NOTE
 from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
 from gateway.web.layout import unread_badge
-from services.cases import validation
+from services.cases.rules import validation
 from services.rating import domain
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer, submit
 from tests.support.gateway.fakes import (

@@ -10,7 +10,7 @@ import pytest
 from services.cases.catalogue import district_selection, home_page
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.cross_region.city_directory import EVERYWHERE_ONE_REGION as PLACES
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION as PLACES
 from services.cases.service import CasesService
 from tests.support.gateway import kiosk
 from tests.support.gateway.channels import at

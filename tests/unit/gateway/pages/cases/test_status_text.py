@@ -9,7 +9,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.status_text import for_applicant, for_callers
-from services.cases.workflow import states
+from services.cases.rules.workflow import states
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM
 
 BUREAU = {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"}

@@ -9,7 +9,7 @@ import pytest
 from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.casework.appointments import KINDS
-from services.cases.workflow.states import APPOINTMENTS
+from services.cases.rules.workflow.states import APPOINTMENTS
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 PAGE = "/cases/OH-1/appointment"

@@ -9,7 +9,7 @@ import pytest
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
-from services.cases.declarations.domain import DECLARATION_TEXTS
+from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.fakes import (

@@ -10,8 +10,8 @@ from markupsafe import escape
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
-from services.cases.evidence import domain
-from services.cases.evidence.unusable_consents import REASONS
+from services.cases.documents.evidence import domain
+from services.cases.documents.evidence.unusable_consents import REASONS
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.evidence import ASKED_FILES, ENGLISH, FETCHING, FETCHING_FILE, PERMIT, case_page

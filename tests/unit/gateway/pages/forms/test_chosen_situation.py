@@ -6,7 +6,7 @@ import pytest
 
 from contracts.errors import InvalidInput
 from contracts.questions import conditional_documents
-from services.cases.documents.views import documents_view, uploads_by_rule
+from services.cases.documents.requirements.views import documents_view, uploads_by_rule
 from tests.support.cases.company_item import company_answers, company_item
 from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN, FakeDraft, Filled

@@ -12,8 +12,8 @@ from contracts.questions import Condition
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import static_url
-from services.cases import answer_validation, validation
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.rules import answer_validation, validation
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.fakes import CASE, FILE, FakeRpc, documents_of, make_gateway_client, web_session

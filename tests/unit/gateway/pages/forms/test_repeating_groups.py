@@ -11,9 +11,9 @@ import pytest
 from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
 from gateway.i18n import CATALOGUES
-from services.cases import validation
-from services.cases.drafts import domain
-from services.cases.drafts.changes import split
+from services.cases.filing.drafts import domain
+from services.cases.filing.drafts.changes import split
+from services.cases.rules import validation
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field
 from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled

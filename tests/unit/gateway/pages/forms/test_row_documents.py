@@ -7,7 +7,7 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.cases import staff_view
 from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.pages.forms.schema_form import FilledForm
-from services.cases.attachments.domain import quota_errors
+from services.cases.documents.attachments.domain import quota_errors
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item
 from tests.support.gateway.fakes import FILE
 

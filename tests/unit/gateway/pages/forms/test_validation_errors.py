@@ -8,8 +8,8 @@ import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.forms.schema_form import FilledForm
-from services.cases import validation
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.rules import validation
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

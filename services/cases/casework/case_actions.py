@@ -1,0 +1,240 @@
+"""Runs an action of the state machine on a case. All its side effects happen in the same transaction."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from chassis.domain.case_responses import CaseView
+from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
+from services.cases.casework import dependent_parts
+from services.cases.casework.consultations import commands as consultations
+from services.cases.casework.reminders import commands as reminders
+from services.cases.casework.step_records.commands import require_record
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.city.cross_region import counter_filing_check as cross_region
+from services.cases.core import handler_id_masking, store
+from services.cases.core.duplicate_claims.commands import save_corrected
+from services.cases.core.handling import (
+    applicant_step_reminders,
+    applicant_version_conflicts,
+    assignable_officers,
+    deadline_timers,
+    staff_departure,
+    staff_notifications,
+)
+from services.cases.core.locking_and_history import as_platform
+from services.cases.core.partners import withdrawal
+from services.cases.core.second_officer.domain import REOPEN
+from services.cases.core.second_officer.requirement import end_request, require_second_officer
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.documents.declarations import commands as declaration_commands
+from services.cases.documents.declarations import verification
+from services.cases.documents.evidence import commands as evidence
+from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
+from services.cases.documents.prefilling import commands as prefilling
+from services.cases.documents.requirements import correction_effects, outstanding_requests
+from services.cases.documents.results import issuance
+from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results import store as result_store
+from services.cases.documents.results.domain import REVOKED
+from services.cases.documents.results.granted_fields import require_granted
+from services.cases.rules import validation
+from services.cases.rules.workflow import action_context, action_details, actions, requested_rows, states
+from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.permissions import Versions
+from services.cases.rules.workflow.states import COUNTER
+
+
+def act_on_case(
+    tx: Transaction,
+    number: str,
+    action: str,
+    *,
+    note: object = None,
+    form: object = None,
+    details: object = None,
+    versions: Versions = None,
+) -> CaseView:
+    """Do one action on a case. Its history, events, result and dates change together, or not at all."""
+    text = validation.require_text(note, "/note", validation.MAX_NOTE)
+    parsed = action_details.read(details)
+    case, versions = deadline_timers.lock_to_act(tx, number, versions)
+    item = tx.item(case.item, case.item_version)
+    form = _unmasked(tx, item, case, form)
+    assignable_officers.remember(tx)
+    unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
+    if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
+        tx, item, case, action, form, unread
+    ):
+        # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
+        # respond that the action is done
+        return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
+    answers = _answers_with_rows(
+        tx, item, case, form if action in states.ACTIONS and states.ACTIONS[action].brings_form else None
+    )
+    try:
+        change = actions.act(
+            case,
+            tx.actor,
+            action,
+            at=tx.now,
+            note=text,
+            details=parsed,
+            named=outstanding_requests.load_named_first(tx.session, case) if action == "request_correction" else (),
+            versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
+            procedure=requested_rows.with_cells(item.procedure, item.form, answers),
+            calendar=tx.calendars.of(case.region),
+            rules=tx.rules,
+        )
+        require_record(tx, case, item.procedure, action, on_paper=parsed.on_paper)
+        _require_known(tx, change, action, parsed, text)
+        if action == "assign":
+            change = assignable_officers.assigned_to_colleague(tx, change)
+        if action == REOPEN:
+            require_second_officer(tx, case, REOPEN, is_mistake=True)
+            change = issuance.reopen(tx, item, change)
+        granted = require_granted(tx, case, item, parsed) if action == "approve" else {}
+    except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
+        named = outstanding_requests.load_named_first(tx.session, case)
+        allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
+        raise type(error)(*error.args, allowed) from error
+    if action == "request_correction":
+        outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
+    if action in ("accept", "accept_provisionally"):
+        outstanding_requests.require_seen(tx.session, case, item.description, parsed)
+    if states.ACTIONS[action].brings_form:
+        missing_errors = _missing_errors(tx, item, case, action, parsed, form)
+        change = _apply_answer(tx, item, case, change, form, missing_errors)
+        correction_effects.discard_unwanted(tx, number, item.description)
+    change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
+    store.save_change(tx.session, change, text)
+    change = deadline_timers.follow_region(tx, change)
+    _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
+    return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
+
+
+def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
+    if isinstance(form, dict) and (masked := handler_id_masking.masked_fields(tx, item)):
+        return handler_id_masking.unmask(masked, form, store.load_form(tx.session, case.number))
+    return form
+
+
+def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected: object) -> dict[str, Any]:
+    """Return the answers whose cells and documents an action may name, if the item has rows."""
+    if not item.form.groups:
+        return {}
+    return corrected if isinstance(corrected, dict) else store.load_form(tx.session, case.number)
+
+
+def _is_done(
+    tx: Transaction, item: ServiceItem, case: Case, action: str, form: object, unread: Sequence[str] | None
+) -> bool:
+    """Return whether the applicant has done this action already, with the same form."""
+    if not applicant_version_conflicts.is_done(action, unread):
+        return False
+    if action == "finish_step":
+        # if the case waits now, the step that was finished in the meantime is another one
+        return item.procedure.awaited(case.step, case.status) is None
+    return form is None or bool(validation.as_filed(form, item.validator) == store.load_form(tx.session, case.number))
+
+
+def _require_known(
+    tx: Transaction, change: Change, action: str, parsed: action_context.Details, note: str | None
+) -> None:
+    """Check the action against data outside the case, such as whether a colleague or an office exists, and whether a
+    requested document is being fetched already.
+
+    If staff ask for a document that was declared, the declaration no longer replaces it.
+    """
+    case = change.case
+    if action == "claim":
+        staff_departure.require_at_work(tx)
+    if action == "withdraw":
+        withdrawal.require_untouched(tx, case)
+    if action == "transfer":
+        cross_region.require_office(case, tx.places)
+    if action == "deliver" and result_store.is_revoked(tx.session, case.number):
+        raise ActionNotAllowed(action, REVOKED)
+    if action == "approve" and change.before and result_queries.has_lost_basis(tx.session, change.before):
+        raise ActionNotAllowed(action, change.before.status)
+    if parsed.missing:
+        evidence.require_not_fetched(tx.session, case.number, {each.document for each in parsed.missing})
+    if "missing" in states.ACTIONS[action].details:
+        declaration_commands.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
+
+
+def _missing_errors(
+    tx: Transaction, item: ServiceItem, case: Case, action: str, parsed: action_context.Details, form: object
+) -> list[Fault]:
+    """Return an error for everything that staff have asked for and that has not been handed in."""
+    if action == "supply" and tx.actor.channel == COUNTER and parsed.seen is None:
+        # API clients at a counter have always supplied paper documents without naming them, and that must keep working
+        return []
+    return outstanding_requests.answer_errors(tx.session, case.number, item, form, parsed.seen or ())
+
+
+def _apply_answer(
+    tx: Transaction, item: ServiceItem, case: Case, change: Change, form: Any, missing_errors: list[Fault]
+) -> Change:
+    """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all errors of the form and
+    the `missing_errors`.
+
+    Return the change. Its details list the consents that have ended because answers were corrected.
+    """
+    ended: dict[str, str] = {}
+    try:
+        if form is not None:
+            ended = _correct_form(tx, item, case, form)
+    except InvalidInput as error:
+        known = {each["pointer"] for each in error.faults}
+        raise InvalidInput(
+            [*error.faults, *(each for each in missing_errors if each["pointer"] not in known)]
+        ) from error
+    if missing_errors:
+        raise InvalidInput(missing_errors)
+    return replace(change, details={**change.details, "unused_consents": ended}) if ended else change
+
+
+def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, str]:
+    """Save the corrected form, and return the consents that have ended by this (`fitting.follow_form`). `item` is the
+    version under which the case was filed, not the newest one."""
+    if item.form.groups:
+        validation.require_row_ids(form, store.load_form(tx.session, case.number), item.validator)
+    form = validation.as_filed(form, item.validator)
+    validation.require_valid(form, item.validator)
+    ended = invalidation_on_form_change.follow_form(tx, item, case, form)
+    save_corrected(tx, case, form)
+    prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)
+    prefilling.update_identified(tx, case, item, form)
+    return ended
+
+
+def _apply_side_effects(
+    tx: Transaction, item: ServiceItem, change: Change, action: str, decision_input: issuance.DecisionInput
+) -> None:
+    """Apply the side effects of a change of a case.
+
+    This concerns results, checks of declarations, other parts of a joint case, reminders, and the next date when
+    something is due.
+    """
+    case = change.case
+    if action == REOPEN and change.before:
+        end_request(tx, change.before)
+        if change.before.decision == "approved":
+            staff_notifications.notify_lost_basis(tx, case)
+    staff_notifications.notify_assignment(tx.session, change)
+    staff_notifications.notify_appointment_off(tx, change)
+    issuance.follow(tx, item, change, action, decision_input)
+    verification.follow(tx, item, case, action)
+    if dependent_parts.begin_parts(tx, case.joint):
+        # share the evidence with the new parts first: if the case has ended, `evidence.follow` deletes it
+        joint_sharing.share(tx, case.joint, as_platform(change.actor))
+    evidence.follow(tx, case)
+    if change.before and change.before.advisers:
+        consultations.follow(tx, case)
+    reminders.plan(tx, case, item)
+    applicant_step_reminders.announce(tx, change.before, case, item.procedure)
+    deadline_timers.schedule_next(tx, case)

@@ -1,0 +1,386 @@
+"""Queries about single cases, shaped for the reader."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, TypedDict
+
+from chassis.db.database import Session
+from chassis.domain.case_responses import (
+    AttachmentView,
+    CaseDetail,
+    CaseFile,
+    DocumentsView,
+    History,
+    HistoryEntry,
+    QuestionThread,
+    StaffFields,
+    StepRecordList,
+    StepsView,
+)
+from contracts import access
+from contracts.actors import Actor
+from contracts.doubts import find_doubts
+from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
+from services.cases.casework import joint_case_file
+from services.cases.casework.applicant_contact.queries import call_view
+from services.cases.casework.applicant_questions.queries import thread_of
+from services.cases.casework.consultations import queries as consultations
+from services.cases.casework.consultations.commands import may_ask
+from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
+from services.cases.casework.standard_texts import queries as standard_texts
+from services.cases.casework.step_records.queries import records_for
+from services.cases.casework.undo_entry.undoable import find_undoable
+from services.cases.catalogue.blank_forms import with_blank_forms
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.city.cross_region import issuing_authority
+from services.cases.city.cross_region.contacts import contacts_of_case
+from services.cases.city.cross_region.views import cross_region_view, offices_view
+from services.cases.core import access_log, store
+from services.cases.core.beneficiary_name import named_view
+from services.cases.core.duplicate_claims import queries as duplicate_claims
+from services.cases.core.handling import assignable_officers, notes
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, entry_view, promise_view, readable
+from services.cases.documents.attachments import result_file
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.access import is_visible
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.attachments.move_file import may_move
+from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.declarations import domain as declaration_rules
+from services.cases.documents.declarations import queries as declaration_queries
+from services.cases.documents.declarations import store as declarations
+from services.cases.documents.declarations.domain import Declaration
+from services.cases.documents.evidence.queries import evidence_of
+from services.cases.documents.evidence.views import fetched_in
+from services.cases.documents.requirements import outstanding_requests
+from services.cases.documents.requirements.views import documents_view, resolve_for_case, uploads_by_rule
+from services.cases.documents.results import photos
+from services.cases.documents.results import queries as result_queries
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import actions as workflow_actions
+from services.cases.rules.workflow import (
+    correction_history,
+    one_step_decision_path,
+    requested_rows,
+    roles,
+    states,
+    step_rules,
+)
+from services.cases.rules.workflow.action_context import Missing
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import Request
+from services.cases.rules.workflow.procedure import Procedure
+from services.cases.rules.workflow.states import AWAITING
+
+
+def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDetail:
+    """Return a case with its form. The access is logged if the reader is not the applicant (`access_log`).
+
+    `purpose` is the reason that the reader gives, if any.
+    """
+    case, form, numbers, *_ = _require_visible(tx, number)
+    access_log.log_access(tx, case, access.CASE, purpose)
+    assignable_officers.remember_system(tx)
+    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form)}
+    if repeated := duplicate_claims.list_repeats(tx, case, form):
+        shown["repeats"] = repeated
+    if doubts := _plausibility_warnings(tx, case, form):
+        shown["doubts"] = doubts
+    shown |= assignable_officers.assignment_for_system(case, tx.actor)
+    if numbers:
+        shown["references"] = numbers
+    if tx.actor.is_case_system and (photo := photos.list_states(tx, [case]).get(case.number)):
+        shown["photo"] = photo
+    return shown
+
+
+def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
+    """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
+    departments get any."""
+    if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case)):
+        return []
+    return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
+
+
+def get_history(tx: Transaction, number: str, purpose: str | None = None) -> History:
+    """Return the history of a case. The access is logged if the reader is not the applicant."""
+    case = _require_visible(tx, number).case
+    access_log.log_access(tx, case, access.HISTORY, purpose)
+    entries = readable(store.load_history(tx.session, number), tx.actor)
+    askers = confirmation_queries.requesters_of(tx, case, entries)
+    names = _names_in(tx, case, entries, askers.values())
+    return {"items": [entry_view(entry, names, askers) for entry in entries], "next": None}
+
+
+def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+    """Return the internal notes on a case. The access is logged. Raise `NotPermitted` for a reader who may see the
+    case, but not its notes."""
+    case = _require_visible(tx, number).case
+    if not notes.may_read(tx.actor, case):
+        raise NotPermitted("list_notes")
+    access_log.log_access(tx, case, access.CASE, purpose)
+    return {"items": notes.notes_for(tx, case)}
+
+
+def get_step_records(tx: Transaction, number: str, purpose: str | None = None) -> StepRecordList:
+    """Return the answers and files of a case's steps. The access is logged if the reader is not the applicant."""
+    case = _require_visible(tx, number).case
+    access_log.log_access(tx, case, access.CASE, purpose)
+    attached = attachments.list_of_case(tx.session, tx.ciphers.files, number)
+    return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached)}
+
+
+def get_questions(tx: Transaction, number: str, purpose: str | None = None) -> QuestionThread:
+    """Return the questions to the applicant and the answers. The access is logged as one to the history."""
+    case = _require_visible(tx, number).case
+    files = [each for each in attachments.list_of_case(tx.session, tx.ciphers.files, number) if is_visible(tx, each)]
+    return thread_of(tx.actor, case, get_history(tx, number, purpose)["items"], files)
+
+
+def get_version(tx: Transaction, number: str) -> int:
+    """Return the sequence of the last entry in the history that the actor may read.
+
+    This shows no data, so the access is not logged.
+    """
+    case = _require_visible(tx, number).case
+    if tx.actor.speaks_for_applicant:
+        return case.sequence
+    return int(readable(store.load_history(tx.session, number), tx.actor)[-1].sequence)
+
+
+def get_case_file(
+    tx: Transaction, number: str, purpose: str | None = None, language: str | None = None, *, tells: bool = False
+) -> CaseFile:
+    """Return everything that a page about the case shows, and what this reader may do now.
+
+    The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
+    learn that another department has the case. An action on it reveals the same.
+    """
+    found = _require_visible(tx, number, tells=tells)
+    access_log.log_access(tx, found.case, access.CASE, purpose)
+    return file_of(tx, found, purpose, language)
+
+
+def file_of(
+    tx: Transaction, found: store.LoadedCase, purpose: str | None = None, language: str | None = None
+) -> CaseFile:
+    """The caller checks and logs the access."""
+    case, form, number = found.case, found.form, found.case.number
+    item = tx.item(case.item, case.item_version)
+    rows = store.load_history(tx.session, number)
+    asked, named = correction_history.requests_in(rows), correction_history.named_first(rows)
+    actions = result_queries.allowed_actions(tx, case, item.procedure, named)
+    askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
+    case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
+    others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]
+    names = _names_in(tx, case, rows, others)
+    undone, undoable = correction_history.undone_in(rows), find_undoable(case, rows, tx.actor)
+    history: list[HistoryEntry] = [
+        {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
+        for entry in readable(rows, tx.actor)
+    ]
+    described = declaration_rules.described(with_blank_forms(item.description, tx.catalogue.blank_forms))
+    evidence = evidence_of(tx, case, form, purpose)
+    declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
+    attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
+    files = [each for each in attached if is_visible(tx, each)]
+    described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
+    documents = _documents(files, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified)
+    promised = promise_view(case, tx.calendars.of(case.region), tx.now)
+    file: CaseFile = {
+        "case": {
+            **case_view(case, tx.catalogue),
+            **named_view(tx, case, form),
+            "references": found.references,
+            "due": promised,
+        },
+        "history": history,
+        "item": described | issuing_authority.shown_name(tx.places, tx.catalogue, item, case.region),
+        "documents": documents,
+        "result": result_queries.summary(tx, number) if case.decision else None,
+        "actions": actions,
+        "joint": joint_case_file.context_of(tx, case),
+        "crossing": cross_region_view(case, history, tx.places),
+        "contacts": contacts_of_case(tx.places, case),
+        "evidence": evidence,
+        "questions": thread_of(tx.actor, case, history, files),
+        "steps": _steps(tx, case, item.procedure, attached),
+        **_for_staff(tx, found, item, actions, names, language),
+    }
+    if case_opinions:
+        file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names) for each in case_opinions]
+    file |= _correctable_view(tx.actor, case, undoable, attached)
+    if check := declaration_queries.check_of(tx, case):
+        file["declaration_check"] = check
+    may_check = bool(check and check["may_record"])
+    file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
+    if case.status in AWAITING:
+        file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files)
+        file["outstanding"] = outstanding_requests.list_outstanding(
+            tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
+        )
+    if "request_correction" in actions and case.asked_at:
+        file["again"] = _requestable_again(tx.session, number, asked, requested_rows.remaining(named, item.form, form))
+    if "accept" in actions or "accept_provisionally" in actions:
+        # these documents were not provided yet, neither as a file nor at a counter
+        file["unseen"] = documents["missing"] + documents["may_follow"]
+    if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
+        file["granted_before"] = result_queries.granted_before(tx, number, item)
+    if "transfer" in actions:
+        file["choices"]["transfer"] = offices_view(case, tx.places)
+    return file
+
+
+def _steps(tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment]) -> StepsView:
+    view: StepsView = {
+        "current": procedure.step(case.step, case.status).code,
+        "is_awaited": procedure.awaited(case.step, case.status) is not None,
+        "of_applicant": [step.code for step in procedure.steps.values() if procedure.waits(step)],
+    }
+    if procedure.has_step_rules:
+        is_open = case.status in states.OPEN
+        view["records"] = records_for(tx, case, procedure, attached)
+        view["is_too_early"] = is_open and step_rules.is_too_early(case, tx.now)
+        view["is_barred"] = is_open and step_rules.is_barred(tx.actor.hand, case, procedure)
+    return view
+
+
+class _Correctable(TypedDict, total=False):
+    moves_files: bool
+    undoable: int
+    result_file: AttachmentView
+
+
+def _correctable_view(actor: Actor, case: Case, undoable: Any | None, attached: Sequence[Attachment]) -> _Correctable:
+    """Return which mistakes this reader may correct: whether they may move files to other documents, which entry of the
+    history they may undo, and the result file that is not issued yet."""
+    view: _Correctable = {"moves_files": True} if may_move(actor, case) else {}
+    if undoable is not None:
+        view["undoable"] = undoable.sequence
+    if (pending := result_file.pending_in(attached)) and result_file.may_read(actor, case):
+        view["result_file"] = attachment_view(pending[-1])
+    return view
+
+
+class _EntryFields(TypedDict, total=False):
+    is_undone: bool
+    agent: str
+
+
+def _undone_view(entry: Any, undone: Collection[int]) -> _EntryFields:
+    return {"is_undone": True} if entry.sequence in undone else {}
+
+
+def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
+    """Return the account of the agent who acted for the applicant. Only the applicant gets it, because they know the
+    agent."""
+    is_theirs = entry.actor == access.AGENT and tx.actor.subject == case.applicant
+    return {"agent": entry.actor_subject} if is_theirs else {}
+
+
+def _documents(
+    files: Sequence[Attachment],
+    described: dict[str, Any],
+    history: Sequence[Any],
+    declared: Sequence[Declaration],
+    fetched: Collection[str],
+    *,
+    is_identified: bool,
+) -> DocumentsView:
+    """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
+
+    Documents in `fetched` come from their issuers, so the applicant need not provide them.
+    """
+    demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
+    return documents_view(described, files, declared, demanded, seen, fetched, is_identified=is_identified)
+
+
+def _requestable_again(
+    session: Session, number: str, correction_requests: Sequence[Request], named: Sequence[Missing]
+) -> list[dict[str, Any]]:
+    """Return everything that the first request for a correction named. Staff may request these things again.
+
+    `has_come` says whether the requested document was provided.
+    """
+    lacking = outstanding_requests.list_outstanding(session, number, correction_requests)
+    return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
+
+
+def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Collection[str]) -> dict[str, str]:
+    """Return the known names of the reader's colleagues who have the case or have worked on it. The names of the
+    systems that they used, and of the accounts in `others`, are included."""
+    if not set(roles.roles_of(tx.actor, case)) & set(states.STAFF):
+        return {}
+    # leave out entries of applicants, because an officer may also have acted for the applicant
+    worked = [row.actor_subject for row in history if row.actor in states.STAFF]
+    return assignable_officers.names_of(tx, (case.assignee, *others, *worked, *map(roles.system_of, worked)))
+
+
+def _for_staff(
+    tx: Transaction,
+    found: store.LoadedCase,
+    item: ServiceItem,
+    actions: list[str],
+    names: Mapping[str, str],
+    language: str | None,
+) -> StaffFields:
+    """Return the data that only staff see.
+
+    These are the officer who works on the case, the choices for actions, internal notes, and the standard texts that
+    fit now. There are also the fields of the form that differ from what the applicant's account has confirmed, those
+    that the certificate needs and that are `unanswered`, other cases with the same answers (`repeats`), and the
+    decisions that are possible in one go.
+    """
+    case, form = found.case, found.form
+    if not set(roles.roles_of(tx.actor, case)) & set(states.STAFF):
+        return {
+            "choices": {},
+            "notes": [],
+            "assigned": None,
+            "assigned_name": None,
+            "repeats": [],
+            "differs_from_account": [],
+            "unanswered": [],
+            "decisions": [],
+        }
+    choices = workflow_actions.choices(
+        case, requested_rows.with_cells(item.procedure, item.form, found.form if item.form.groups else {})
+    )
+    colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
+    colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
+    return {
+        "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
+        "notes": notes.notes_for(tx, case) if found.has_notes else [],
+        "texts": standard_texts.list_for_case(tx, case, actions, language),
+        **assignable_officers.assigned_view(case, tx.actor, names),
+        **assignable_officers.system_view(tx, case),
+        "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
+        "repeats": duplicate_claims.list_repeats(tx, case, form),
+        "differs_from_account": list(found.differing),
+        "unanswered": [] if case.decision else item.list_unanswered(form),
+        "may_ask_for_opinion": may_ask(tx.actor, case),
+        "call": call_view(tx, case),
+        "decisions": [
+            name
+            for name in one_step_decision_path.DECISIONS
+            if one_step_decision_path.actions_to(name, tx.actor, case, item.procedure)
+        ],
+    }
+
+
+def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:
+    return bool(colleague["is_looking"]) and colleague["subject"] != reader.subject
+
+
+def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> store.LoadedCase:
+    found = store.load_to_show(tx.session, number) if is_case_number(number) else None
+    if found is None:
+        raise NotFound("case", number)
+    if tells and not roles.roles_of(tx.actor, found.case):
+        refusal = roles.error_for_stranger(tx.actor, found.case, "get_case_file")
+        is_other_department = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
+        raise NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
+    roles.require_visible(tx.actor, found.case)
+    return found

@@ -1,0 +1,85 @@
+"""The table of consultations, `opinions`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, fields
+from datetime import date, datetime
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.domain.region_filter import in_area
+from services.cases.casework.consultations.domain import ENDED, Opinion
+from services.cases.core.store import NOT_OWN
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import OPEN
+
+_NAMES: Final = tuple(each.name for each in fields(Opinion))
+_COLUMNS: Final = ", ".join(f"CAST(opinion.{name} AS text)" if name == "id" else f"opinion.{name}" for name in _NAMES)
+_CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
+_ADD = text(
+    f"""
+    INSERT INTO opinions ({", ".join(_NAMES)})
+    VALUES (CAST(:id AS uuid), {", ".join(f":{name}" for name in _NAMES if name != "id")})
+    """  # noqa: S608 - the names are our own
+)
+_OF_CASE = Prepared(
+    "opinions_of_case",
+    f"SELECT {_COLUMNS} FROM opinions AS opinion WHERE number = :number ORDER BY asked_at, id",  # noqa: S608
+)
+_END = text(
+    "UPDATE opinions SET outcome = :outcome, answer = :answer, ended_at = :now, ended_by = :by"
+    " WHERE id = CAST(:id AS uuid)"
+)
+_END_ALL = text(
+    f"UPDATE opinions AS opinion SET outcome = '{ENDED}', ended_at = :now"  # noqa: S608
+    f" WHERE number = :number AND ended_at IS NULL RETURNING {_COLUMNS}"
+)
+_OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
+FOR_ME: Final = f"""
+    opinion.department = :department AND opinion.ended_at IS NULL
+    AND (opinion.officer IS NULL OR opinion.officer = :me) AND EXISTS (
+        SELECT FROM cases WHERE cases.number = opinion.number
+            AND {NOT_OWN} AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
+    )
+"""
+"""The SQL condition for the open questions that an officer can answer."""
+_LIST = text(
+    f"""
+    SELECT {_COLUMNS}, {_CASE} FROM opinions AS opinion JOIN cases ON cases.number = opinion.number
+    WHERE {FOR_ME} AND (CAST(:until AS date) IS NULL OR (opinion.until, CAST(opinion.id AS text)) > (:until, :id))
+    ORDER BY opinion.until, CAST(opinion.id AS text) LIMIT :most
+    """  # noqa: S608
+)
+
+
+def add(session: Session, opinion: Opinion) -> None:
+    session.execute(_ADD, asdict(opinion))
+
+
+def list_of_case(session: Session, number: str) -> list[Opinion]:
+    """List all questions about a case, the oldest first."""
+    return [Opinion(*row) for row in _OF_CASE.execute(session, {"number": number})]
+
+
+def end(session: Session, opinion: Opinion, outcome: str, now: datetime, by: str | None, answer: str | None) -> None:
+    values = {"id": opinion.id, "outcome": outcome, "now": now, "by": by, "answer": answer}
+    session.execute(_END, values)
+
+
+def end_all(session: Session, number: str, now: datetime) -> list[Opinion]:
+    """End the open questions of a case, because the case has ended, and return them."""
+    return [Opinion(*row) for row in session.execute(_END_ALL, {"number": number, "now": now})]
+
+
+def list_waiting(
+    session: Session, whose: Mapping[str, Any], after: tuple[date, str] | None, limit: int
+) -> Sequence[tuple[Opinion, Case]]:
+    """List the open questions for an officer with their cases, the one that is due first at the top. `whose` has the
+    values of `FOR_ME`."""
+    until, last = after or (None, None)
+    rows = session.execute(_LIST, {**whose, "until": until, "id": last, "most": limit})
+    return [(Opinion(*row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]

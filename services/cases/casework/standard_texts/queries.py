@@ -1,0 +1,90 @@
+"""Queries about standard texts: those of a department, and those that fit a case."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from typing import Any
+
+from contracts import typed
+from contracts.errors import NotFound
+from services.cases.casework.standard_texts import domain, language_choice, store
+from services.cases.core import draft_access
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.rules.workflow.case import Case
+
+
+def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = None) -> dict[str, Any]:
+    """List the texts of the officer's department: first those for single service items, then those that fit all.
+
+    `used_for` limits the list to texts for this purpose, and `q` to texts that contain each of its words. `may_write`
+    says whether the officer may change them.
+    """
+    rows = store.list_of_department(tx.session, domain.require_reader(tx.actor))
+    words = typed.text(q or "").casefold().split()
+    fitting = [view(tx, row) for row in rows if used_for in (None, row.used_for) or row.used_for is None]
+    found = [each for each in fitting if all(word in _searchable_text(each) for word in words)]
+    found.sort(key=lambda each: (each["item"] is None, each["item"], language_choice.title_for(each["texts"], None)))
+    return {"items": found, "next": None, "may_write": domain.may_write(tx.actor)}
+
+
+def get_text(tx: Transaction, text_id: str) -> dict[str, Any]:
+    department, known = domain.require_reader(tx.actor), draft_access.parse_id(text_id)
+    row = store.find(tx.session, department, known) if known else None
+    if row is None:
+        raise NotFound("standard-text", text_id)
+    return view(tx, row)
+
+
+def list_for_case(tx: Transaction, case: Case, actions: Collection[str], reader: str | None) -> list[dict[str, Any]]:
+    """Return the texts that an officer can send to the applicant with one of these `actions`.
+
+    `reader` is the officer's language. Each text is in the language of the applicant, followed by the officer's own if
+    that is another one. Texts for the case's service item come first. If no action needs a text, the database is not
+    queried.
+    """
+    uses = domain.uses_now(actions)
+    if not uses:
+        return []
+    rows = store.list_fitting(tx.session, case.handled_by, case.item, uses)
+    return _localized(rows, reader, case.language)
+
+
+def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> list[dict[str, Any]]:
+    """Return the texts with which an officer can answer a message. Each text is in the language of the message's
+    `writer`, followed by the officer's own (`reader`) if that is another one."""
+    if not tx.actor.has_role("officer"):
+        return []
+    rows = store.list_fitting(tx.session, domain.require_reader(tx.actor), None, [domain.ANSWER])
+    return _localized(rows, reader, writer)
+
+
+def _localized(rows: Iterable[Any], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
+    found = [(row.item is None, language_choice.title_for(row.texts, reader), row) for row in rows]
+    return [
+        {
+            "id": row.id,
+            "used_for": row.used_for,
+            "title": title,
+            "text": language_choice.text_for(row.texts, reader, addressee),
+        }
+        for _, title, row in sorted(found, key=lambda each: each[:2])
+    ]
+
+
+def _searchable_text(text: dict[str, Any]) -> str:
+    translations = [*text["texts"].values(), text["item_name"] or {}]
+    return "\n".join(part for parts in translations for part in parts.values()).casefold()
+
+
+def view(tx: Transaction, row: Any) -> dict[str, Any]:
+    return {
+        "id": row.id,
+        "item": row.item,
+        "item_name": tx.catalogue.name_of(row.item) if row.item else None,
+        "used_for": row.used_for,
+        "texts": row.texts,
+        "revision": row.revision,
+        "changed_at": time_view(row.changed_at),
+        "changed_by": row.changed_by_name,
+    }

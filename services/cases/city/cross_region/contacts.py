@@ -1,0 +1,43 @@
+"""Contact details: whom people can call and where they can go: the department of an item or a case, and the halls of
+its region."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from itertools import islice
+from typing import Any, Final
+
+from chassis.domain.places import UNKNOWN, Contact, Hall
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.rules.workflow.case import Case
+
+_MAX_HALLS: Final = 5
+
+
+def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
+    """Return `office` (address, phone and hours of the department in this region) and `halls`, the nearest first.
+
+    If the department has no phone number of its own, `office` has the number of the nearest hall. Values that the
+    directory does not have are None.
+    """
+    halls = list(islice((hall for hall in places.halls_for(region) if hall.hosts(department)), _MAX_HALLS))
+    office = places.office_of(department, region)
+    hall = halls[0].contact if halls else UNKNOWN
+    phone_contact = office if office.phone else hall
+    contact = Contact(office.address or hall.address, phone_contact.phone, phone_contact.hours)
+    return {"office": asdict(contact), "halls": [_hall_view(each) for each in halls]}
+
+
+def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
+    """Return the contacts of a case, as `contacts_of` does. `halls` are where the applicant collects the result.
+
+    If a hall took the case for another region, the result is collected at that hall, because the paper documents go
+    back there, unless it has closed since.
+    """
+    found = contacts_of(places, case.department, case.region)
+    filed = places.halls.get(case.filed_hall or "")
+    return found | {"halls": [_hall_view(filed)]} if filed and not filed.is_closed else found
+
+
+def _hall_view(hall: Hall) -> dict[str, Any]:
+    return {"code": hall.code, "name": hall.name} | asdict(hall.contact)

@@ -1,0 +1,59 @@
+"""Creates a case from a checked application: its row, first history entry, event and dates."""
+
+from __future__ import annotations
+
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store
+from services.cases.core.duplicate_claims.commands import index_filed
+from services.cases.core.handling import applicant_step_reminders, deadline_timers
+from services.cases.core.store import Filed, Filing
+from services.cases.core.transaction import Transaction
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow import actions
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import AT_HALL
+
+
+def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> Filed | None:
+    """Save a new case with its first history entry, event and dates, and return it.
+
+    Return None if the applicant has used the idempotency key before. `draft` is the id of the draft that is filed, if
+    there is one.
+    """
+    begun = begin(tx, _filed(filing, tx), filing.item)
+    filed = store.insert_case(tx.session, filing, begun, day=filing_day(tx.now), draft=draft)
+    if filed is not None:
+        index_filed(tx, filed.case, filing.form)
+        store.add_events(tx.session, actions.submitted(filed.case, filing.by, filing.joint_item))
+        deadline_timers.schedule_next(tx, filed.case)
+        applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
+    return filed
+
+
+def begin(tx: Transaction, case: Case, item: ServiceItem) -> Case:
+    """Return a new case with its deadlines, in its first step."""
+    return actions.in_first_step(actions.begun(case, item.procedure, tx.calendars.of(item.region)), item.procedure)
+
+
+def _filed(filing: Filing, tx: Transaction) -> Case:
+    item = filing.item
+    return Case(
+        number="",
+        item=item.code,
+        item_version=item.version,
+        department=item.department,
+        region=item.region,
+        kind=item.kind,
+        applicant=filing.applicant,
+        channel=filing.by.channel,
+        submitted_at=tx.now,
+        updated_at=tx.now,
+        joint=filing.joint,
+        filed_hall=filing.filed_hall,
+        papers=AT_HALL if filing.filed_hall else None,
+        system=tx.catalogue.systems.get(item.code),
+        partner=filing.partner,
+        agents=filing.agents,
+        is_identified=filing.is_identified,
+        language=filing.language or (tx.account or {}).get("language"),
+    )

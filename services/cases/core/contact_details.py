@@ -1,0 +1,75 @@
+"""Contact details: the phone number and the postal address that belong to one case, and to no account.
+
+They come from the export of a legacy system, or from the form. Nobody has verified them, so they are used only to reach
+the applicant about this case. `identity` never gets them, so nobody can sign in or recover an account with them.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import Final, NamedTuple
+
+from sqlalchemy import text
+
+from contracts import typed
+from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow.case import Case
+
+MAX_PHONE: Final = 60
+MAX_POSTAL: Final = 150
+"""The maximum lengths. A longer postal address does not fit into the window of an envelope."""
+
+_SAVE: Final = text(
+    "INSERT INTO case_addresses (number, content)"
+    " SELECT * FROM unnest(CAST(:numbers AS text[]), CAST(:contents AS bytea[]))"
+    " ON CONFLICT (number) DO UPDATE SET content = excluded.content"
+)
+_LOAD: Final = text(
+    """
+    SELECT number, form, content, content IS NOT NULL AND EXISTS (
+        SELECT FROM case_history WHERE number = cases.number AND event IN ('case.corrected', 'case.supplied')
+    )
+    FROM cases LEFT JOIN case_addresses USING (number) WHERE number = ANY (CAST(:numbers AS text[]))
+    """
+)
+
+
+class ContactDetails(NamedTuple):
+    """A phone number as it was written, and a postal address in one line. Both may be empty."""
+
+    phone: str = ""
+    postal: str = ""
+
+    @property
+    def mobile(self) -> str:
+        """The number for text messages in E.164. It is empty for a landline, which an officer can still call."""
+        return typed.phone(self.phone) or ""
+
+
+def save(tx: Transaction, contact_details: Mapping[str, ContactDetails]) -> None:
+    """Save the contact details of these cases, by case number. Empty ones change nothing."""
+    contents = {
+        number: tx.ciphers.addresses.encrypt(json.dumps(each._asdict()).encode(), number.encode())
+        for number, each in contact_details.items()
+        if any(each)
+    }
+    if contents:
+        tx.session.execute(_SAVE, {"numbers": list(contents), "contents": list(contents.values())})
+
+
+def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
+    """Return the contact details of these cases, with one statement. The saved ones take precedence over those of the
+    form, until the applicant has sent the form again."""
+    schemas = {case.number: tx.item(case.item, case.item_version).description["form"] for case in cases}
+    found = {}
+    for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():
+        plain = tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()) if content else None
+        saved = ContactDetails(**json.loads(plain)) if plain else ContactDetails()
+        facts = of_answers(CASE, schemas[number], form).facts
+        from_form = ContactDetails(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
+        first, second = (from_form, saved) if is_corrected else (saved, from_form)
+        postal = " ".join((first.postal or second.postal).split())
+        found[number] = ContactDetails(first.phone or second.phone, postal if len(postal) <= MAX_POSTAL else "")
+    return found

@@ -1,0 +1,138 @@
+"""Warns staff of duplicate claims: other cases that have the same answers, although these count only once.
+
+Nobody is refused because of it: the other case may be a mistake, and staff decide. Applicants never see this, because
+the other case may be somebody else's.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, Final
+
+from contracts.errors import InvalidInput
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.joint_parts import asked_of
+from services.cases.core.duplicate_claims import domain, store
+from services.cases.core.duplicate_claims.domain import Counted
+from services.cases.core.duplicate_claims.store import Duplicate
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.rules import validation
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.renewal import is_renewable
+
+MAX_SHOWN: Final = 10
+
+
+def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """List the other cases that have the same answers as this one. Only staff and API clients of the case's departments
+    get any.
+
+    This costs nothing if the item names no answers that count only once.
+    """
+    may_see = not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
+    if not may_see or not tx.catalogue.counts_once(case.item):
+        return []
+    joint = [case.joint] if case.joint else []
+    return _find(tx, _counted_in(tx, case.item, form), but=[case.number], joint=joint)
+
+
+def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator[Counted]:
+    """Yield the answers as each district's item would have saved them. So stored hashes stay valid when a service
+    gains or loses a district."""
+    for item in district_selection.with_withdrawn(tx.catalogue, code):
+        yield from domain.counted_in(item.description, form)
+
+
+def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dict[str, Any]]:
+    """List the cases that have the same answers as a form that is about to be filed at a counter.
+
+    `draft` is the id of its draft. The form of a joint item counts for each part that it files. Only a clerk who acts
+    for somebody at a counter may ask.
+    """
+    clerk = roles.clerk_at(tx.actor)
+    if not isinstance(form, dict):
+        raise InvalidInput([validation.field_error("/form", "type", "object")])
+    if code not in tx.catalogue:
+        # it is no longer offered, so the form cannot be filed either
+        return []
+    return _find(tx.acting_as(clerk), _counted_in_typed(tx, tx.catalogue.get(code), form), but=[str(draft)])
+
+
+def _counted_in_typed(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> Iterator[Counted]:
+    """Yield the answers that count only once, with the names that they have in this form."""
+    yield from _counted_in(tx, item.code, form)
+    for part in asked_of(item.parts, form):
+        if tx.catalogue.counts_once(part.item):
+            description = tx.catalogue.get(part.item).description
+            for each in _counted_in(tx, part.item, part.form_of(form, description["form"])):
+                yield Counted(tuple(part.fields.get(name, name) for name in each.answers), each.text)
+
+
+def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict[str, Any]]]:
+    """Map the numbers of cases to the other cases that have the same answers. Cases without any are left out. The
+    actor must be allowed to see these cases."""
+    counted = [case for case in cases if tx.catalogue.counts_once(case.item)]
+    forms = store.load_forms(tx.session, [case.number for case in counted]) if counted else {}
+    known = {case.number: set(_by_hash(tx, _counted_in(tx, case.item, forms[case.number]))) for case in counted}
+    hashes = frozenset[str]().union(*known.values())
+    found = store.find(tx.session, hashes, today=filing_day(tx.now), known=counted) if hashes else []
+    repeated = {}
+    for case in counted:
+        others = [each for each in found if _is_other(each.case, case) and each.hashes & known[case.number]]
+        if views := [_view(tx, each, []) for each in others if _counts(tx, each)]:
+            repeated[case.number] = views[:MAX_SHOWN]
+    return repeated
+
+
+def _is_other(one: Case, case: Case) -> bool:
+    return one.number != case.number and (case.joint is None or one.joint != case.joint)
+
+
+def _by_hash(tx: Transaction, counted: Iterable[Counted]) -> dict[str, tuple[str, ...]]:
+    return {name: each.answers for each in counted for name in tx.ciphers.answers.hashes(each.text)}
+
+
+def _find(
+    tx: Transaction, counted: Iterable[Counted], *, but: Sequence[str], joint: Sequence[str] = ()
+) -> list[dict[str, Any]]:
+    fields_by_hash = _by_hash(tx, counted)
+    if not fields_by_hash:
+        return []
+    views = []
+    for found in store.find(tx.session, fields_by_hash, today=filing_day(tx.now), but=but, joint=joint):
+        if _counts(tx, found):
+            same = [name for each in sorted(found.hashes & fields_by_hash.keys()) for name in fields_by_hash[each]]
+            views.append(_view(tx, found, list(dict.fromkeys(same))))
+    return views[:MAX_SHOWN]
+
+
+def _counts(tx: Transaction, found: Duplicate) -> bool:
+    """Return whether staff are warned of a case. A payment counts for good, also if its case was reopened since."""
+    description = tx.item(found.case.item, found.case.item_version).description
+    if found.was_approved and domain.pays_out(description):
+        return True
+    until, declared = found.valid_until, description.get("result", {})
+    return found.is_current and not (until is not None and is_renewable(until, declared, filing_day(tx.now)))
+
+
+def _view(tx: Transaction, found: Duplicate, answers: list[str]) -> dict[str, Any]:
+    """Return what the reader may know about another case. Whoever may not see it learns whom to ask, and by which
+    number."""
+    case, may_open = found.case, bool(roles.roles_of(tx.actor, found.case))
+    return {
+        "answers": answers,
+        "number": case.number,
+        "department": case.handled_by,
+        "region": case.region,
+        "may_open": may_open,
+        "item_name": tx.catalogue.name_of(case.item) if may_open else None,
+        "status": case.status if may_open else None,
+        "decision": case.decision if may_open else None,
+        "was_approved": found.was_approved if may_open else None,
+        "submitted_at": time_view(case.submitted_at) if may_open else None,
+        "valid_until": found.valid_until.isoformat() if may_open and found.valid_until else None,
+    }

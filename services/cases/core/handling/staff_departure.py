@@ -1,0 +1,72 @@
+"""Releases the cases of officers who have left or changed their post, so that their department can assign them again.
+
+The shared history gets an entry for each release, because departments' clients follow who works on a case. The
+applicant reads there that somebody else will look after it, as for every other release. They get no message, because
+there is nothing to do and the deadlines stay.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Final
+
+from chassis.db import job_scheduler
+from chassis.domain import staff_posts
+from chassis.domain.staff_posts import Post
+from contracts.errors import NotPermitted
+from services.cases.core import store
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow import automatic_changes, roles
+from services.cases.rules.workflow.case import Case
+
+BATCH_SIZE: Final = 50
+"""How many cases one transaction may lock."""
+
+
+def release_cases(tx: Transaction, account: str) -> None:
+    """Release some of the cases that an officer may no longer work on, and schedule the release of the others."""
+    post = staff_posts.load(tx.session, account)
+    if post is None:
+        return
+    released = 0
+    # an officer may have hundreds of cases, and other actions on them must not wait until all are released
+    to_release = [each for each in store.list_assigned(tx.session, account) if not _may_keep(tx, post, *each)]
+    for seen, since in to_release:
+        if released == BATCH_SIZE:
+            job_scheduler.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
+            return
+        # do not wait for the lock: an action that has it also waits for the schedule, so they would deadlock
+        case = store.try_lock_case(tx.session, seen.number)
+        if case is None:
+            job_scheduler.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
+        elif case.assignee == account and not _may_keep(tx, post, case, since):
+            item = tx.item(case.item, case.item_version)
+            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+            released += 1
+
+
+def release_own_cases(tx: Transaction) -> None:
+    """Release the actor's cases that count as their own, because they represent the applicant. Only their token says
+    so, so a colleague can assign such a case to them until their next request."""
+    if not tx.actor.represents:
+        return
+    for seen, _ in store.list_assigned(tx.session, tx.actor.subject):
+        case = store.try_lock_case(tx.session, seen.number) if roles.is_own(tx.actor, seen) else None
+        if case is not None and case.assignee == tx.actor.subject:
+            item = tx.item(case.item, case.item_version)
+            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+
+
+def require_at_work(tx: Transaction) -> None:
+    """Raise `NotPermitted` if the actor no longer works in their post. Their token may still be valid."""
+    if not staff_posts.is_at_work(tx.session, tx.actor):
+        raise NotPermitted("claim")
+
+
+def _may_keep(tx: Transaction, post: Post, case: Case, since: datetime | None) -> bool:
+    """Return whether the officer may keep the case.
+
+    They must have taken it after they last left, and their post must allow them to work on it.
+    """
+    is_newer = post.left_at is None or (since is not None and since > post.left_at)
+    return is_newer and roles.may_work_on(post.actor(tx.places), case)

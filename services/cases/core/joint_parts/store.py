@@ -1,0 +1,250 @@
+"""The tables of joint cases. They keep the form of a part until the part begins; then the form is stored with its
+case."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, fields
+from datetime import date, datetime
+from typing import Any, NamedTuple
+
+from sqlalchemy import Row, text
+
+from chassis.db.database import Session
+from contracts.actors import Actor
+from services.cases.catalogue.joint_parts import joint_code
+from services.cases.core.joint_parts.domain import JointCase, Part
+from services.cases.rules.workflow.case import Case
+
+
+class PendingPart(NamedTuple):
+    """A part of a joint case without a case of its own: it is about to be filed, or waits for other parts."""
+
+    item: str
+    item_version: int
+    needs: Sequence[str]
+    form: str
+    documents: Mapping[str, str] = {}
+    seen: Sequence[str] = ()
+    """Documents whose originals the clerk at the counter has seen."""
+
+
+_CASE = [field.name for field in fields(Case)]
+_CASE_COLUMNS = ", ".join(f"c.{name} AS case_{name}" for name in _CASE)
+_JOINT = [field.name for field in fields(JointCase)]
+_JOINT_COLUMNS = ", ".join(_JOINT)
+
+_INSERT = text(
+    f"""
+    INSERT INTO joint_cases ({_JOINT_COLUMNS}, idempotency_key, request_digest)
+    VALUES (
+        next_case_number(:day), {", ".join(f":{name}" for name in _JOINT if name != "number")}, :idempotency_key,
+        :request_digest
+    )
+    ON CONFLICT (applicant, idempotency_key) DO NOTHING
+    RETURNING number
+    """  # noqa: S608
+)
+_INSERT_PARTS = text(
+    """
+    INSERT INTO joint_parts (joint, position, item, item_version, needs, form, seen, documents)
+    VALUES (:joint, :position, :item, :item_version, :needs, CAST(:form AS jsonb), :seen, CAST(:documents AS jsonb))
+    """
+)
+_LOAD = text(f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE number = :number")  # noqa: S608
+# this lock does not block new rows that only refer to the joint case, such as files
+_LOCK = text(f"{_LOAD.text} FOR NO KEY UPDATE")
+_LOCK_OF = text(
+    "SELECT FROM joint_cases WHERE number = (SELECT joint FROM cases WHERE number = :number) FOR NO KEY UPDATE"
+)
+_LOCK_OF_SKIP_LOCKED = text(f"{_LOCK_OF.text} SKIP LOCKED")
+_FILED = text(
+    f"SELECT {_JOINT_COLUMNS}, request_digest FROM joint_cases WHERE applicant = :applicant AND idempotency_key = :key"  # noqa: S608
+)
+_LIST = text(
+    f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE applicant = :applicant"  # noqa: S608
+    " AND (CAST(:before AS text) IS NULL OR number < :before)"
+    " AND (CAST(:items AS text[]) IS NULL OR item = ANY (:items))"
+    " ORDER BY number DESC LIMIT :limit"
+)
+_PARTS = text(
+    f"""
+    SELECT p.joint, p.item, p.item_version, p.needs, p.withdrawn_at, p.documents, {_CASE_COLUMNS},
+        coalesce((
+            SELECT status = 'revoked' FROM results WHERE number = c.number ORDER BY serial DESC LIMIT 1
+        ), false) AS is_revoked
+    FROM joint_parts p LEFT JOIN cases c ON c.number = p.number
+    WHERE p.joint = ANY(:numbers) ORDER BY p.joint, p.position
+    """  # noqa: S608
+)
+_LOAD_HELD = text("SELECT form, seen FROM joint_parts WHERE joint = :joint AND item = :item")
+_SEEN = text("SELECT documents, unnest(seen) FROM joint_parts WHERE joint = :joint")
+_FORMS = text(
+    "SELECT p.item, coalesce(p.form, c.form) AS form FROM joint_parts p LEFT JOIN cases c ON c.number = p.number"
+    " WHERE p.joint = :joint AND p.withdrawn_at IS NULL"
+)
+_ENTRY = "at, event, channel, actor, note, details, hall"
+_HISTORY = text(
+    f"""
+    SELECT h.number, h.sequence, {", ".join(f"h.{name}" for name in _ENTRY.split(", "))}, p.item, p.position,
+        NULL AS part_entry
+    FROM joint_parts p JOIN case_history h ON h.number = p.number WHERE p.joint = :joint
+    UNION ALL
+    SELECT NULL, NULL, b.at, b.event, b.channel, b.actor, NULL, NULL, b.hall, p.item, p.position, b.id
+    FROM joint_parts p JOIN joint_part_history b ON (b.joint, b.item) = (p.joint, p.item) WHERE p.joint = :joint
+    ORDER BY at, position, sequence NULLS FIRST, part_entry
+    """  # noqa: S608
+)
+_BEFORE = text(
+    "SELECT NULL AS number, NULL AS sequence, at, event, channel, actor, NULL AS note, NULL AS details, hall"
+    " FROM joint_part_history WHERE joint = :joint AND item = :item ORDER BY id"
+)
+_ADD_ENTRY = text(
+    """
+    INSERT INTO joint_part_history (joint, item, at, event, channel, actor, actor_subject, hall)
+    VALUES (:joint, :item, :at, :event, :channel, :actor, :actor_subject, :hall)
+    """
+)
+_HELD = text(
+    """
+    SELECT p.joint, p.item, p.form,
+        ARRAY(SELECT document FROM joint_declarations d WHERE d.joint = j.number ORDER BY document) AS declared
+    FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
+    WHERE j.applicant = :applicant AND p.form IS NOT NULL ORDER BY j.number DESC, p.position LIMIT :limit
+    """
+)
+_BEGIN = text("UPDATE joint_parts SET number = :number, form = NULL WHERE joint = :joint AND item = :item")
+_WITHDRAW = text("UPDATE joint_parts SET withdrawn_at = :at, form = NULL WHERE joint = :joint AND item = :item")
+_CORRECT = text("UPDATE joint_parts SET form = CAST(:form AS jsonb) WHERE joint = :joint AND item = :item")
+_NAMES = text("SELECT number, item FROM joint_cases WHERE number = ANY(:numbers)")
+
+
+def insert(
+    session: Session, joint: JointCase, parts: Sequence[PendingPart], *, key: str | None, digest: bytes, day: date
+) -> str | None:
+    """Insert the joint case. Return its number, or None if the applicant has used the idempotency key before."""
+    values = asdict(joint) | {"idempotency_key": key, "request_digest": digest.hex(), "day": day}
+    number: str | None = session.execute(_INSERT, values).scalar_one_or_none()
+    if number is not None:
+        rows = [
+            part._asdict()
+            | {"joint": number, "position": position, "needs": list(part.needs), "seen": list(part.seen)}
+            | {"documents": json.dumps(part.documents)}
+            for position, part in enumerate(parts)
+        ]
+        session.execute(_INSERT_PARTS, rows)
+    return number
+
+
+def load(session: Session, number: str) -> JointCase | None:
+    row = session.execute(_LOAD, {"number": number}).one_or_none()
+    return None if row is None else JointCase(*row)
+
+
+def lock(session: Session, number: str) -> JointCase | None:
+    """Lock the joint case for this transaction. To change a part, lock the joint case first and then the part."""
+    row = session.execute(_LOCK, {"number": number}).one_or_none()
+    return None if row is None else JointCase(*row)
+
+
+def lock_of(session: Session, number: str) -> None:
+    """Lock the joint case that this case belongs to, if there is one."""
+    session.execute(_LOCK_OF, {"number": number})
+
+
+def try_lock_of(session: Session, number: str) -> bool:
+    """Lock the joint case of this part. Return False without waiting if somebody else holds the lock."""
+    return session.execute(_LOCK_OF_SKIP_LOCKED, {"number": number}).one_or_none() is not None
+
+
+def load_filed(session: Session, applicant: str, key: str | None) -> tuple[JointCase, bytes] | None:
+    """Return the joint case that was filed with this key, and the digest of that request."""
+    row = session.execute(_FILED, {"applicant": applicant, "key": key}).one_or_none()
+    return None if row is None else (JointCase(*row[:-1]), bytes.fromhex(row[-1]))
+
+
+def list_of(
+    session: Session, applicant: str, items: list[str] | None, before: str | None, limit: int
+) -> list[JointCase]:
+    """List the applicant's joint cases, the newest first."""
+    values = {"applicant": applicant, "items": items, "before": before, "limit": limit}
+    return [JointCase(*row) for row in session.execute(_LIST, values)]
+
+
+def load_parts(session: Session, number: str) -> list[Part]:
+    return parts_of(session, [number]).get(number, [])
+
+
+def parts_of(session: Session, numbers: Sequence[str]) -> dict[str, list[Part]]:
+    """Map each joint case to its parts with their current cases."""
+    found: dict[str, list[Part]] = {}
+    for row in session.execute(_PARTS, {"numbers": list(numbers)}):
+        columns = row._mapping
+        case = Case(*(columns[f"case_{name}"] for name in _CASE)) if row.case_number is not None else None
+        part = Part(row.item, row.item_version, tuple(row.needs), row.withdrawn_at, case, row.is_revoked, row.documents)
+        found.setdefault(row.joint, []).append(part)
+    return found
+
+
+def list_held(session: Session, applicant: str, limit: int) -> list[Row[Any]]:
+    """List the parts of the applicant's joint cases that have not begun.
+
+    Each row has `joint`, `item`, `form` and what was `declared` for the joint case.
+    """
+    return list(session.execute(_HELD, {"applicant": applicant, "limit": limit}))
+
+
+def load_held(session: Session, joint: str, item: str) -> tuple[dict[str, Any], tuple[str, ...]]:
+    """Return the form of a part that has not begun, and the documents whose originals a clerk has seen at the
+    filing."""
+    row = session.execute(_LOAD_HELD, {"joint": joint, "item": item}).one()
+    return row.form, tuple(sorted(set(row.seen)))
+
+
+def list_seen(session: Session, joint: str) -> set[str]:
+    """Return the documents whose originals a clerk has seen at the filing, for all parts."""
+    return {joint_code(*row) for row in session.execute(_SEEN, {"joint": joint})}
+
+
+def load_forms(session: Session, joint: str) -> dict[str, dict[str, Any]]:
+    """Map each item to its current form. Parts that were withdrawn before they began are left out."""
+    return {row.item: row.form for row in session.execute(_FORMS, {"joint": joint})}
+
+
+def load_history(session: Session, joint: str) -> list[Row[Any]]:
+    """Return the history of all parts in order of time, each entry with its `item`.
+
+    Entries from before the part began have no `number`.
+    """
+    return list(session.execute(_HISTORY, {"joint": joint}))
+
+
+def load_before(session: Session, joint: str, item: str) -> list[Row[Any]]:
+    """Return the history of a part from the time before it had a case."""
+    return list(session.execute(_BEFORE, {"joint": joint, "item": item}))
+
+
+def add_entry(session: Session, joint: str, item: str, event: str, actor: Actor, at: datetime) -> None:
+    """Enter who did what to a waiting part. It has no case yet, so it has no other history."""
+    who = {"channel": actor.channel, "actor": actor.role, "actor_subject": actor.hand, "hall": actor.counter}
+    session.execute(_ADD_ENTRY, {"joint": joint, "item": item, "at": at, "event": event} | who)
+
+
+def begin(session: Session, joint: str, item: str, number: str) -> None:
+    session.execute(_BEGIN, {"joint": joint, "item": item, "number": number})
+
+
+def withdraw(session: Session, joint: str, item: str, at: datetime) -> None:
+    session.execute(_WITHDRAW, {"joint": joint, "item": item, "at": at})
+
+
+def save_form(session: Session, joint: str, item: str, form: dict[str, Any]) -> None:
+    session.execute(_CORRECT, {"joint": joint, "item": item, "form": json.dumps(form, ensure_ascii=False)})
+
+
+def items_of(session: Session, numbers: Sequence[str]) -> dict[str, str]:
+    """Map the number of each joint case to the code of its item, with one query for all."""
+    if not numbers:
+        return {}
+    return {row.number: row.item for row in session.execute(_NAMES, {"numbers": list(numbers)})}

@@ -1,0 +1,493 @@
+"""The tables of cases and the statements that load and save them.
+
+They use SQLAlchemy Core, because the ORM would cost too much time.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
+from datetime import date, datetime
+from types import NoneType
+from typing import Any, Final, NamedTuple, get_args, get_type_hints
+
+from sqlalchemy import (
+    Boolean,
+    Column,
+    Date,
+    DateTime,
+    ForeignKey,
+    Integer,
+    LargeBinary,
+    MetaData,
+    Row,
+    Select,
+    SmallInteger,
+    Table,
+    Text,
+    bindparam,
+    func,
+    insert,
+    literal_column,
+    select,
+    text,
+    update,
+)
+from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.types import TypeEngine
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.messaging import outbox
+from contracts.actors import Actor
+from contracts.events import DocumentsUndone
+from contracts.questions import conditional_documents
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.states import OPEN
+
+metadata = MetaData()
+
+_TYPES: Final[Mapping[type, TypeEngine[Any]]] = {
+    str: Text(),
+    int: Integer(),
+    bool: Boolean(),
+    date: Date(),
+    datetime: DateTime(timezone=True),
+}
+
+
+def _column(name: str, annotation: Any) -> Column[Any]:
+    """Return the column for a field of a case. It may be null if the field may be None."""
+    kinds = get_args(annotation) or (annotation,)
+    column_type = SmallInteger() if name == "due_stage" else _TYPES[kinds[0]]
+    return Column(name, column_type, primary_key=name == "number", nullable=NoneType in kinds)
+
+
+cases = Table(
+    "cases",
+    metadata,
+    *(_column(name, annotation) for name, annotation in get_type_hints(Case).items()),
+    Column("form", JSONB, nullable=False),
+    Column("idempotency_key", Text),
+    Column("request_digest", LargeBinary, nullable=False),
+)
+
+case_history = Table(
+    "case_history",
+    metadata,
+    Column("number", Text, ForeignKey("cases.number"), primary_key=True),
+    Column("sequence", Integer, primary_key=True),
+    Column("at", DateTime(timezone=True), nullable=False),
+    Column("event", Text, nullable=False),
+    Column("channel", Text, nullable=False),
+    Column("actor", Text, nullable=False),
+    Column("actor_subject", Text, nullable=False),
+    Column("note", Text),
+    Column("details", JSONB(none_as_null=True)),
+    Column("hall", Text),  # the hall, if the action was done at its counter
+)
+
+NOT_OWN: Final = (
+    "cases.applicant <> :me AND cases.applicant <> ALL (CAST(:represents AS text[]))"
+    " AND :me <> ALL (string_to_array(coalesce(cases.agents, ''), ' '))"
+)
+"""The SQL condition that a case does not count as the officer's own (`work.people.is_own`)."""
+
+_FIELDS = tuple(field.name for field in fields(Case))
+_CASE = tuple(cases.c[name] for name in _FIELDS)
+_COLUMNS = tuple(cases.c.keys())
+_FILED_AS = {"number": "next_case_number(:day)", "form": "CAST(:form AS jsonb)"}
+"""Maps columns of a new case to the SQL expressions that compute or convert their values."""
+
+# One round trip locks the draft that is filed, if there is one, and saves the case and the first entry of its history.
+# If the applicant has used the idempotency key before, nothing is filed. If another transaction is just using the key,
+# this one waits for it.
+_FILE = Prepared(
+    "file_case",
+    f"""
+    WITH draft AS (
+        SELECT id FROM drafts WHERE id = CAST(:draft AS uuid) AND applicant = :applicant FOR UPDATE
+    ), filed AS (
+        INSERT INTO cases ({", ".join(_COLUMNS)})
+        SELECT {", ".join(_FILED_AS.get(name, f":{name}") for name in _COLUMNS)}
+        -- lock the draft before inserting the case, because all transactions lock in this order
+        FROM (SELECT count(*) FROM draft) AS locked
+        ON CONFLICT (applicant, idempotency_key) DO NOTHING
+        RETURNING number, applicant, channel, submitted_at
+    ), entry AS (
+        INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, hall, details)
+        SELECT number, 1, submitted_at, 'case.submitted', channel, :actor, :actor_subject, :hall,
+            CAST(:details AS jsonb) FROM filed
+    )
+    SELECT number, (SELECT id FROM draft) AS draft FROM filed
+    """,  # noqa: S608
+)
+_FILED = select(*_CASE, cases.c.request_digest).where(
+    cases.c.applicant == bindparam("applicant"), cases.c.idempotency_key == bindparam("idempotency_key")
+)
+_WITH_DIGEST = select(*_CASE, cases.c.request_digest).where(cases.c.number == bindparam("case_number"))
+_LOAD = select(*_CASE).where(cases.c.number == bindparam("case_number"))
+_LOAD_MANY = Prepared(
+    "cases_by_number",
+    f"SELECT {', '.join(field.name for field in fields(Case))} FROM cases WHERE number = ANY (:numbers)",  # noqa: S608
+)
+_LOAD_FORM = select(cases.c.form).where(cases.c.number == bindparam("case_number"))
+_LOAD_WITH_FORM = Prepared(
+    "case_with_form",
+    f"SELECT {', '.join(_FIELDS)}, form FROM cases WHERE number = :number",  # noqa: S608
+)
+_LOAD_TO_SHOW = Prepared(
+    "case_to_show",
+    f"""
+    SELECT {", ".join(_FIELDS)}, form, (
+        SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
+        FROM case_references WHERE number = :number
+    ), EXISTS (SELECT FROM opinions WHERE number = :number), EXISTS (SELECT FROM declarations WHERE number = :number), (
+        SELECT fields FROM account_differences AS differing
+        WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
+    ), EXISTS (SELECT FROM case_notes WHERE number = :number),
+        EXISTS (SELECT FROM attachments WHERE number = :number)
+        OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint)
+    FROM cases WHERE number = :number
+    """,  # noqa: S608
+)
+# this lock does not block new rows that only refer to the case, such as files
+_LOCK = _LOAD.with_for_update(key_share=True)
+# also loads the case's row of the schedule (`casework/deadline_timers.py`), because one statement is cheaper than two
+_LOCK_WITH_CLOCK = _LOAD.add_columns(
+    literal_column("(SELECT data FROM schedule WHERE name = 'case-clock' AND key = cases.number)")
+).with_for_update(key_share=True)
+_LOCK_SKIP_LOCKED = _LOAD.with_for_update(key_share=True, skip_locked=True)
+_ASSIGNED = (
+    select(
+        *_CASE,
+        select(func.max(case_history.c.at))
+        .where(case_history.c.number == cases.c.number, case_history.c.event == "case.assigned")
+        .scalar_subquery(),
+    )
+    .where(cases.c.assignee == bindparam("account"), cases.c.status.in_(bindparam("open", expanding=True)))
+    .order_by(cases.c.number)
+)
+_HISTORY = Prepared(
+    "case_history",
+    f"SELECT {', '.join(case_history.c.keys())} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
+)
+
+
+def is_undone(entry: str) -> str:
+    """Return a condition in SQL: a counter has entered by mistake that documents were handed in (`undoing`). `entry` is
+    the name of the table of the history in the statement."""
+    return (
+        f"EXISTS (SELECT FROM case_history AS undone WHERE undone.number = {entry}.number"
+        f" AND undone.event = '{DocumentsUndone.type}'"
+        f" AND undone.details @> jsonb_build_object('entry', {entry}.sequence))"
+    )
+
+
+_SEEN = text(
+    "SELECT DISTINCT seen FROM case_history AS h, jsonb_array_elements_text(h.details -> 'seen') AS seen"  # noqa: S608
+    f" WHERE h.number = :number AND (CAST(:since AS timestamptz) IS NULL OR h.at >= :since) AND NOT {is_undone('h')}"
+)
+_FILED_SINCE = text(
+    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND item = :item"
+    " AND submitted_at >= :since AND status <> 'withdrawn')"
+)
+_HAS_OPEN = text(
+    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND item = :item AND status = ANY (:open))"
+)
+_UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
+_IMMUTABLE = (
+    *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
+    *("language", "partner", "agents", "is_identified"),
+)
+"""The columns that no action writes after the filing. All others may change."""
+_MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)
+_CHANGE = (
+    update(cases)
+    .where(cases.c.number == bindparam("case_number"))
+    .values({name: bindparam(f"new_{name}") for name in _MUTABLE})
+)
+_CORRECT = update(cases).where(cases.c.number == bindparam("case_number")).values(form=bindparam("new_form"))
+_ADD_ENTRY = insert(case_history)
+_HAS_ENTRY = text("SELECT 1 FROM case_history WHERE number = :number AND event = :event LIMIT 1")
+_ENTRIES_SINCE = text(
+    "SELECT sequence, at, event, actor FROM case_history WHERE number = :number AND sequence > :read ORDER BY sequence"
+)
+_NEWEST = select(*_CASE).order_by(cases.c.number.desc()).limit(bindparam("row_limit"))
+
+
+@dataclass(frozen=True, slots=True)
+class Filing:
+    """A checked application that is ready to become a case. `form` is canonical JSON.
+
+    `by` is who files it: the applicant, somebody for them, or the platform. `joint_item` is the item of the joint case
+    if this part is filed together with it, and does not begin later. `filed_hall` is the hall where it is filed, if
+    that hall's region does not decide the case. `draft` is the draft that is filed, if it is locked already.
+    `documents` are the uploads that the application names, if it has such a list.
+
+    `declarations` are documents that are declared instead of handed in, `consents` are documents to fetch, and `seen`
+    are documents whose originals the clerk at the counter has seen. `unused_consents` maps the consents that cannot be
+    used to the reasons. The history keeps them, so that a repeated filing gets the same response. `language` is the
+    applicant's, if it is known without their account. `agents` are those who have acted in other parts of its joint
+    case.
+
+    `partner` is the organisation that files it for the applicant, and `partner_name` its name by language, which the
+    history keeps. The uploads that the application names are then in the partner's drafts.
+    """
+
+    item: ServiceItem
+    applicant: str
+    by: Actor
+    form: str
+    idempotency_key: str | None = None
+    request_digest: bytes = b""
+    joint: str | None = None
+    joint_item: str | None = None
+    filed_hall: str | None = None
+    draft: str | None = None
+    documents: tuple[str, ...] | None = None
+    declarations: tuple[str, ...] = ()
+    consents: tuple[str, ...] = ()
+    seen: tuple[str, ...] = ()
+    unused_consents: Mapping[str, str] = field(default_factory=dict)
+    language: str | None = None
+    agents: str | None = None
+    is_identified: bool = False
+    partner: str | None = None
+    partner_name: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def uploader(self) -> str:
+        """Return the owner of the drafts that contain the application's uploads: the applicant or the partner."""
+        return self.applicant if self.partner is None else self.by.subject
+
+
+class Filed(NamedTuple):
+    """A new case, and the draft that it was filed from."""
+
+    case: Case
+    draft: str | None
+
+
+class LoadedCase(NamedTuple):
+    """A case with its form and the other data that is shown with it.
+
+    `references` are the numbers that others have for it, each with `owner` and `reference`. `differing` are the fields
+    whose answers differ from the applicant's account. Many cases have no opinions, declarations, notes or files. The
+    fields `has_…` say so, which saves a statement for each.
+    """
+
+    case: Case
+    form: dict[str, Any]
+    references: list[dict[str, str]]
+    has_opinions: bool
+    has_declarations: bool
+    differing: Sequence[str]
+    has_notes: bool
+    has_files: bool
+
+
+def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
+    """Insert the case, or return None if the applicant has used the idempotency key before.
+
+    `begun` is the case without its number. `draft` is locked, if it exists.
+    """
+    checks = filing.by.checks if filing.by.counter else ()
+    candidates = {"checks": checks, "seen": filing.seen, "partner": dict(filing.partner_name)}
+    candidates |= {"unused_consents": dict(filing.unused_consents)}
+    details = {name: value for name, value in candidates.items() if value}
+    values = {name: getattr(begun, name) for name in _FIELDS} | {
+        "form": filing.form,
+        "idempotency_key": filing.idempotency_key,
+        "request_digest": filing.request_digest,
+        "actor": filing.by.role,
+        "actor_subject": filing.by.hand,
+        "hall": filing.by.counter,
+        "details": json.dumps(details) if details else None,
+        "day": day,
+        "draft": draft,
+    }
+    row = _FILE.execute(session, values).one_or_none()
+    return None if row is None else Filed(replace(begun, number=row.number), row.draft and str(row.draft))
+
+
+def is_filed_with(session: Session, number: str, keys: Sequence[str]) -> bool:
+    """Return whether the case was filed with one of these idempotency keys."""
+    return session.execute(select(cases.c.idempotency_key).where(cases.c.number == number)).scalar() in keys
+
+
+def load_filed(session: Session, applicant: str, key: str | None) -> tuple[Case, bytes] | None:
+    """Return the case that was filed with this key, and the digest of that request."""
+    row = session.execute(_FILED, {"applicant": applicant, "idempotency_key": key}).one_or_none()
+    return None if row is None else (Case(*row[:-1]), bytes(row[-1]))
+
+
+def load_with_digest(session: Session, number: str) -> tuple[Case, bytes]:
+    """Return a case that exists, and the digest of the request that has filed it."""
+    row = session.execute(_WITH_DIGEST, {"case_number": number}).one()
+    return Case(*row[:-1]), bytes(row[-1])
+
+
+def has_filed_since(session: Session, applicant: str, item: str, since: datetime) -> bool:
+    """Return whether the person has filed a case of the item since that time. Withdrawn cases do not count."""
+    found = session.execute(_FILED_SINCE, {"applicant": applicant, "item": item, "since": since})
+    return bool(found.scalar_one())
+
+
+def has_open(session: Session, applicant: str, item: str) -> bool:
+    """Return whether the person has an open application for the item."""
+    return bool(session.execute(_HAS_OPEN, {"applicant": applicant, "item": item, "open": list(OPEN)}).scalar_one())
+
+
+def load_unused_consents(session: Session, number: str) -> dict[str, str]:
+    """Return the consents that could not be used when the case was filed, each with the reason."""
+    return session.execute(_UNUSED_CONSENTS, {"number": number}).scalar_one() or {}
+
+
+def load_case(session: Session, number: str) -> Case | None:
+    row = session.execute(_LOAD, {"case_number": number}).one_or_none()
+    return None if row is None else Case(*row)
+
+
+def load_cases(session: Session, numbers: Collection[str]) -> dict[str, Case]:
+    """Map these numbers to their cases. Unknown numbers are left out."""
+    rows = _LOAD_MANY.execute(session, {"numbers": list(numbers)}) if numbers else ()
+    return {case.number: case for case in (Case(*row) for row in rows)}
+
+
+def load_case_with_form(session: Session, number: str) -> tuple[Case, dict[str, Any]] | None:
+    row = _LOAD_WITH_FORM.execute(session, {"number": number}).one_or_none()
+    return None if row is None else (Case(*row[:-1]), row[-1])
+
+
+def load_to_show(session: Session, number: str) -> LoadedCase | None:
+    """Return the case with its form and the other data that is shown with it."""
+    row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
+    if row is None:
+        return None
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files = row
+    case = Case(*columns)
+    return LoadedCase(
+        case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files
+    )
+
+
+def load_form(session: Session, number: str) -> dict[str, Any]:
+    found: dict[str, Any] = session.execute(_LOAD_FORM, {"case_number": number}).scalar_one()
+    return found
+
+
+def load_forms(session: Session, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
+    rows = session.execute(select(cases.c.number, cases.c.form).where(cases.c.number.in_(numbers))) if numbers else ()
+    return {row.number: row.form for row in rows}
+
+
+def load_resolved(session: Session, number: str, item: dict[str, Any]) -> dict[str, Any]:
+    """Return the item with the documents that this case needs. The form is read only if they depend on it."""
+    return (
+        conditional_documents.resolve(item, load_form(session, number))
+        if conditional_documents.has_conditions(item)
+        else item
+    )
+
+
+def lock_case(session: Session, number: str) -> Case | None:
+    """Lock the case for this transaction. Only the transaction with the lock may add entries to its history."""
+    row = session.execute(_LOCK, {"case_number": number}).one_or_none()
+    return None if row is None else Case(*row)
+
+
+def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any] | None] | None:
+    """Lock the case for this transaction, and return it with the data of its next scheduled deadline.
+
+    The data is None if no deadline is scheduled.
+    """
+    row = session.execute(_LOCK_WITH_CLOCK, {"case_number": number}).one_or_none()
+    return None if row is None else (Case(*row[:-1]), json.loads(row[-1]) if row[-1] else None)
+
+
+def try_lock_case(session: Session, number: str) -> Case | None:
+    """Lock the case. Return None without waiting if somebody else holds the lock."""
+    row = session.execute(_LOCK_SKIP_LOCKED, {"case_number": number}).one_or_none()
+    return None if row is None else Case(*row)
+
+
+def list_assigned(session: Session, account: str) -> list[tuple[Case, datetime | None]]:
+    """List the open cases that are assigned to this account, each with the time when it was assigned."""
+    return [(Case(*row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
+
+
+def has_entry(session: Session, number: str, event: str) -> bool:
+    """Return whether the history of a case has an entry of this type."""
+    return session.execute(_HAS_ENTRY, {"number": number, "event": event}).first() is not None
+
+
+def list_entries_since(session: Session, number: str, read: int) -> list[Row[Any]]:
+    """List the entries after the entry `read` in the history of a case: the time, the event and the actor's role."""
+    return list(session.execute(_ENTRIES_SINCE, {"number": number, "read": read}))
+
+
+def load_history(session: Session, number: str) -> list[Row[Any]]:
+    return list(_HISTORY.execute(session, {"number": number}))
+
+
+def list_seen(session: Session, number: str, since: datetime | None = None) -> set[str]:
+    """Return the documents whose originals staff have seen for this case."""
+    return set(session.execute(_SEEN, {"number": number, "since": since}).scalars())
+
+
+def save_change(session: Session, change: Change, note: str | None = None) -> None:
+    """Save the new state of a locked case, the new entries of its history, and its events."""
+    case = change.case
+    values = {f"new_{name}": getattr(case, name) for name in _MUTABLE}
+    session.execute(_CHANGE, values | {"case_number": case.number})
+    if change.events:
+        session.execute(_ADD_ENTRY, [_entry(change, sequence, event.type, note) for sequence, event in change.entries])
+    add_events(session, change)
+
+
+def add_events(session: Session, change: Change) -> None:
+    for sequence, event in change.entries:
+        keys = change.other_keys(event)
+        outbox.add(session, event, sequence=sequence, actor=change.actor, other_keys=keys, hall=change.actor.counter)
+
+
+def save_form(session: Session, number: str, form: dict[str, Any]) -> None:
+    session.execute(_CORRECT, {"case_number": number, "new_form": form})
+
+
+def list_cases(session: Session, filters: Mapping[str, str | None], *, before: str | None, limit: int) -> list[Case]:
+    """List the cases with these column values, the newest first.
+
+    `before` is the number of the last case on the previous page.
+    """
+    statement: Select[Any] = _NEWEST
+    values: dict[str, Any] = {"row_limit": limit}
+    for name, value in filters.items():
+        if value is not None:
+            statement = statement.where(cases.c[name] == bindparam(f"its_{name}"))
+            values[f"its_{name}"] = value
+    if before is not None:
+        statement = statement.where(cases.c.number < bindparam("before"))
+        values["before"] = before
+    rows: Iterable[Any] = session.execute(statement, values)
+    return [Case(*row) for row in rows]
+
+
+def _entry(change: Change, sequence: int, event: str, note: str | None) -> dict[str, Any]:
+    # the note belongs to the first entry only, for example to the decision and not to the closing that follows from it
+    first = sequence == change.entries[0][0]
+    return {
+        "number": change.case.number,
+        "sequence": sequence,
+        "at": change.case.updated_at,
+        "event": event,
+        "channel": change.actor.channel,
+        "actor": change.actor.role,
+        "actor_subject": change.actor.hand,
+        "note": note if first else None,
+        "details": (dict(change.details) or None) if first else None,
+        "hall": change.actor.counter,
+    }

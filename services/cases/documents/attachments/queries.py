@@ -1,0 +1,72 @@
+"""Queries about attachments, with the check of who may read them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts import access as access_terms
+from contracts.errors import ActionNotAllowed, NotFound
+from services.cases.core import access_log
+from services.cases.core import store as case_store
+from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import access, domain, joint_documents, result_file, step_files, store
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.attachments.views import to_check_view
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+
+def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = False) -> dict[str, Any]:
+    """Return the status of an upload of the actor's own, and how many bytes have been received."""
+    upload = to_check_view(access.require_mine(tx, access.require(tx, attachment_id)), None)
+    if with_metadata:
+        upload["metadata"] = store.metadata_of(tx.session, tx.ciphers.files, attachment_id)
+    return upload
+
+
+def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = None) -> dict[str, Any]:
+    """Return what the gateway needs to serve a file. The access is logged if the reader is not the applicant.
+
+    Raise `ActionNotAllowed` if the file is unchecked or refused: nobody may read it then.
+    """
+    attachment = access.require(tx, attachment_id)
+    _require_reader(tx, attachment, purpose)
+    if attachment.status != domain.CLEAN:
+        raise ActionNotAllowed("read", attachment.status)
+    return to_check_view(attachment, None)
+
+
+def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None) -> None:
+    if not access.is_visible(tx, attachment):
+        raise NotFound("attachment", attachment.id)
+    joint = attachment.joint
+    if joint and not (attachment.applicant == tx.actor.subject and access.acts_for_whole(tx.session, tx.actor, joint)):
+        access_log.log_access(tx, _part_for(tx, attachment), access_terms.DOCUMENT, purpose)
+        return
+    if attachment.number is None or joint is not None:
+        access.require_mine(tx, attachment)
+        access_log.log_personal_data_access(tx, attachment.applicant, access_terms.DOCUMENT)
+        return
+    case = case_store.load_case(tx.session, attachment.number)
+    if case is None or not roles.roles_of(tx.actor, case):
+        raise NotFound("attachment", attachment.id)
+    if attachment.is_result and not result_file.may_read(tx.actor, case):
+        raise NotFound("attachment", attachment.id)
+    if attachment.is_of_step:
+        step = tx.item(case.item, case.item_version).procedure.steps[step_files.key_of(attachment)[1]]
+        if not step_files.may_read(tx.actor, case, step):
+            raise NotFound("attachment", attachment.id)
+    access_log.log_access(tx, case, access_terms.DOCUMENT, purpose)
+
+
+def _part_for(tx: Transaction, attachment: Attachment) -> Case:
+    """Return a part of the joint case that asks for the document and that the actor may see.
+
+    An actor who may see such a part may also read the file. Raise `NotFound` if there is none.
+    """
+    for part in joint_store.load_parts(tx.session, attachment.joint or ""):
+        documents = joint_documents.uploadable(tx, [part], attachment.document)
+        if part.case and attachment.document in documents and roles.roles_of(tx.actor, part.case):
+            return part.case
+    raise NotFound("attachment", attachment.id)

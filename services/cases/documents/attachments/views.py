@@ -1,0 +1,44 @@
+"""Attachments as plain JSON, with times in UTC. Only the gateway learns where the bytes are stored."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from chassis.domain.case_responses import AttachmentView
+from contracts.files import DEFAULT_TYPES, MAX_BYTES
+from services.cases.core.views import time_view
+from services.cases.documents.attachments import domain
+from services.cases.documents.attachments.domain import Attachment, Document
+
+
+def attachment_view(attachment: Attachment) -> AttachmentView:
+    return {
+        "id": attachment.id,
+        "document": attachment.document,
+        "name": attachment.name,
+        "length": attachment.length,
+        "received": attachment.received,
+        "status": attachment.status,
+        "fault": attachment.fault,
+        "media_type": attachment.media_type,
+        "sha256": attachment.sha256,
+        "channel": attachment.channel,
+        "is_submitted": attachment.number is not None and not attachment.is_unsent,
+        "created_at": time_view(attachment.created_at),
+        "expires_at": time_view(attachment.expires_at) if attachment.status == domain.UPLOADING else None,
+    }
+
+
+def to_check_view(attachment: Attachment, document: Document | None) -> dict[str, Any]:
+    """Return an attachment for the gateway, which checks the file.
+
+    The result includes the stored objects and the limits of the document for which the file was uploaded.
+    """
+    return attachment_view(attachment) | {
+        "parts": [list(part) for part in attachment.parts],
+        "extension": attachment.extension,
+        "types": list(document.types if document else DEFAULT_TYPES),
+        "legacy_types": list(document.legacy_types if document else ()),
+        "most_bytes": document.max_bytes if document else MAX_BYTES,
+        "is_printed": document is not None and document.is_printed,
+    }

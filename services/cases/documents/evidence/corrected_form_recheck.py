@@ -1,0 +1,76 @@
+"""Rechecks the evidence of cases whose form was corrected, by this release or an earlier one.
+
+Earlier releases kept evidence that was found by previous answers, which may be somebody else's document. While a case
+is open, such evidence ends here, and the applicant can consent again. If the case is decided, the decision may rest on
+it: `onehall doctor` then lists the case until somebody has reviewed it.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from sqlalchemy import text
+
+from contracts.actors import SYSTEM
+from contracts.events import CaseEvidenceAnswered
+from services.cases.core import store as cases
+from services.cases.core.joint_parts import store as joint_cases
+from services.cases.core.locking_and_history import add_history_entry
+from services.cases.core.transaction import Transaction, TransactionFactory
+from services.cases.documents.evidence import domain, store
+from services.cases.documents.evidence.invalidation_on_form_change import ANSWERS_CHANGED, end, is_outdated
+from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.rules.workflow import states
+from services.cases.rules.workflow.case import Case
+
+BATCH: Final = 50
+
+_WAITING = text("SELECT number FROM evidence_to_recheck WHERE doubted_at IS NULL ORDER BY number LIMIT :most")
+_DONE = text("DELETE FROM evidence_to_recheck WHERE number = :number")
+_FLAG_FOR_REVIEW = text("UPDATE evidence_to_recheck SET doubted_at = :at, sequence = :sequence WHERE number = :number")
+
+
+def recheck(transaction: TransactionFactory) -> int:
+    """Recheck the next cases, each in a transaction of its own. Return how many were rechecked.
+
+    Cases that somebody is working on are left for the next time.
+    """
+    with transaction() as tx:
+        numbers = list(tx.session.execute(_WAITING, {"most": BATCH}).scalars())
+    return sum(_recheck(transaction, number) for number in numbers)
+
+
+def _recheck(transaction: TransactionFactory, number: str) -> bool:
+    with transaction() as opened:
+        tx = opened.acting_as(SYSTEM)
+        # a correction locks the case before it changes the row of `evidence_to_recheck`, so this has to do the same
+        joint_cases.lock_of(tx.session, number)
+        case = cases.try_lock_case(tx.session, number)
+        if case is None:
+            return False
+        if _keeps_outdated(tx, case):
+            tx.session.execute(_FLAG_FOR_REVIEW, {"number": number, "at": tx.now, "sequence": case.sequence})
+        else:
+            tx.session.execute(_DONE, {"number": number})
+        return True
+
+
+def _keeps_outdated(tx: Transaction, case: Case) -> bool:
+    """End the outdated evidence of an open case. Return whether a decision rests on outdated evidence."""
+    found = cases.load_case_with_form(tx.session, case.number)
+    form = found[1] if found else {}
+    sources = sources_of(tx.item(case.item, case.item_version).description, tx.catalogue)
+    outdated = [
+        evidence
+        for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
+        if is_outdated(sources.get(evidence.document), form, content)
+    ]
+    if case.status not in states.OPEN:
+        return case.decision is not None and any(each.status == domain.USED for each in outdated)
+    for evidence in outdated:
+        end(tx, case, evidence)
+        if evidence.status in (*domain.FETCHED, domain.OVERDUE):
+            facts = {"document": evidence.document, "outcome": domain.NEEDS_CITIZEN}
+            ended = {evidence.document: ANSWERS_CHANGED}
+            case = add_history_entry(tx, case, CaseEvidenceAnswered, SYSTEM, **facts, unused_consents=ended)
+    return False

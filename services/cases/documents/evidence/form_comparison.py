@@ -1,0 +1,142 @@
+"""Compares a case's evidence with its form. The result is shown with the evidence and saved as a row.
+
+A row has the outcome for each field but no values, because these are in the form and in the evidence. The applicant's
+explanation of differences is saved with it, encrypted.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Any, Final
+
+from sqlalchemy import Column, DateTime, LargeBinary, MetaData, Table, Uuid, insert, select
+from sqlalchemy.dialects.postgresql import JSONB
+
+from chassis.crypto.encryption import DataCipher
+from chassis.db.database import Session
+from chassis.util.chinese_scripts import to_simplified
+from services.cases.catalogue.evidence_kinds import all_kinds
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.result_fields import known_in
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.domain import Content, Evidence
+from services.cases.rules.evidence_comparison import FieldComparison, Method, compare, differences
+
+MAX_REASON: Final = 500
+
+# results of comparing a case's form with its evidence, and the applicant's explanation of differences
+evidence_checks = Table(
+    "evidence_checks",
+    MetaData(),
+    Column("id", Uuid(as_uuid=False), primary_key=True),
+    Column("evidence", Uuid(as_uuid=False), nullable=False),
+    Column("compared_at", DateTime(timezone=True), nullable=False),
+    Column("outcomes", JSONB, nullable=False),
+    Column("reason", LargeBinary),  # encrypted
+)
+
+_FORMATS: Final = {"date": Method.DATE}
+
+
+def compared_with(
+    item: Mapping[str, Any],
+    document: str,
+    document_kind: str,
+    form: Mapping[str, Any],
+    fields: Mapping[str, Any],
+    of: Catalogue,
+) -> tuple[FieldComparison, ...]:
+    """Compare the form with the evidence, in the fields that the item names for this document.
+
+    The result is empty if the item names no fields or if there is no evidence.
+    """
+    pairs: Mapping[str, str] = next(
+        (each.get("compare", {}) for each in item.get("documents", ()) if each["code"] == document), {}
+    )
+    if not pairs or not fields:
+        return ()
+    # sort the fields as in the form, because the database does not keep the order of JSON members
+    order = [field for section in item["layout"] for field in section["fields"]]
+    ordered = {field: pairs[field] for field in sorted(pairs, key=order.index)}
+    return compare(ordered, form, fields, _methods(document_kind, of), to_simplified)
+
+
+def save_check(
+    tx: Transaction,
+    item: Mapping[str, Any],
+    form: Mapping[str, Any],
+    evidence: Evidence,
+    content: Content,
+    reason: str | None,
+) -> None:
+    """Save how the form compares with the evidence, and the applicant's explanation."""
+    compared = compared_with(item, evidence.document, evidence.paper, form, content.fields, tx.catalogue)
+    save_comparison(tx.session, tx.ciphers.evidence, evidence.id, compared, reason, tx.now)
+
+
+def save_comparison(
+    session: Session,
+    cipher: DataCipher,
+    evidence: str,
+    compared: tuple[FieldComparison, ...],
+    reason: str | None,
+    now: datetime,
+) -> None:
+    """Save the result of a comparison, if anything was compared."""
+    if compared:
+        check = str(uuid.uuid4())
+        encrypted = cipher.encrypt(reason.encode(), check.encode()) if reason else None
+        outcomes = {each.field: str(each.outcome) for each in compared}
+        row = {"id": check, "evidence": evidence, "compared_at": now, "outcomes": outcomes, "reason": encrypted}
+        session.execute(insert(evidence_checks).values(row))
+
+
+def reasons_of(session: Session, cipher: DataCipher, evidence: Iterable[Evidence]) -> dict[str, str]:
+    """Map each piece of evidence to the applicant's last explanation. It is empty if it can no longer be decrypted.
+
+    An explanation for an earlier document does not count for the current one.
+    """
+    since, row = {each.id: each.answered_at for each in evidence if each.answered_at}, evidence_checks.c
+    query = select(row.id, row.evidence, row.reason, row.compared_at)
+    explained = query.where(row.evidence.in_(list(since)), row.reason.is_not(None))
+    rows = session.execute(explained.order_by(row.compared_at, row.id))
+    return {
+        found.evidence: (cipher.decrypt_or_none(bytes(found.reason), found.id.encode()) or b"").decode()
+        for found in rows
+        if found.compared_at >= since[found.evidence]
+    }
+
+
+def view(compared: tuple[FieldComparison, ...], item: Mapping[str, Any], reason: str | None) -> dict[str, Any]:
+    """Return the comparison as plain JSON.
+
+    Each field has its `title` from the form, and in `values` the form's names for its choices.
+    """
+    properties = item["form"]["properties"]
+    fields = [
+        {
+            "field": each.field,
+            "title": properties[each.field]["x-title"],
+            "values": properties[each.field].get("x-labels", {}),
+            "outcome": str(each.outcome),
+            "said": each.said,
+            "found": each.found,
+        }
+        for each in compared
+    ]
+    return {"fields": fields, "differs": bool(differences(compared)), "reason": reason}
+
+
+def _methods(document_kind: str, catalogue: Catalogue) -> Mapping[str, Method]:
+    """Return how each field of a document is compared.
+
+    If the document is a kind of evidence, the description of this kind says it. If the document is the result of an
+    item, it follows from the types in the item's form.
+    """
+    issuer = catalogue.issuer_of(document_kind)
+    if issuer is None:
+        return all_kinds()[document_kind].methods if document_kind in all_kinds() else {}
+    fields = known_in(issuer.description)
+    return {name: _FORMATS.get(field.get("format", ""), Method.TEXT) for name, field in fields.items()}

@@ -1,0 +1,97 @@
+"""Finds the source of each document in the catalogue."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Any
+
+from services.cases.catalogue import document_kinds
+from services.cases.catalogue.evidence_kinds import all_kinds
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.result_fields import stated_in
+from services.cases.documents.evidence.domain import DEFAULT_ANSWER_DAYS, DEPARTMENT, ORGANISATION, Source
+from services.cases.rules import answer_validation
+
+
+def sources_of(item: Mapping[str, Any], catalogue: Catalogue) -> dict[str, Source]:
+    """Map the code of each document that can be fetched to its source. `item` is the description of the item.
+
+    A document without `keys` cannot be fetched, because its source could not search for it.
+    """
+    found = (_source(document, item, catalogue) for document in item.get("documents", ()))
+    return {source.document: source for source in found if source is not None}
+
+
+def either_way(documents: Iterable[Mapping[str, Any]]) -> set[str]:
+    """Return the codes of the applicant's own documents that can also be fetched.
+
+    If the applicant consents to that, they need not hand them in.
+    """
+    return {each["code"] for each in documents if each["source"] == "applicant" and each.get("keys")}
+
+
+def _source(document: Mapping[str, Any], item: Mapping[str, Any], catalogue: Catalogue) -> Source | None:
+    if document["source"] == "platform" or not document.get("keys"):
+        return None
+    for document_kind, kind, code, is_issued_here in _givers(document["proofs"], item, catalogue):
+        return Source(
+            document=document["code"],
+            paper=document_kind,
+            kind=kind,
+            code=code,
+            keys=document["keys"],
+            answer_days=document.get("answer_days", DEFAULT_ANSWER_DAYS),
+            is_issued_here=is_issued_here,
+        )
+    return None
+
+
+def _givers(proofs: list[str], item: Mapping[str, Any], catalogue: Catalogue) -> Iterator[tuple[str, str, str, bool]]:
+    known = {**item.get("papers", {}), **document_kinds.shipped()}
+    for document_kind in proofs:
+        issuer = catalogue.issuer_of(document_kind)
+        if issuer is not None:
+            yield document_kind, DEPARTMENT, issuer.department, True
+        giver = known.get(document_kind, {}).get("given_by", {})
+        for kind in (DEPARTMENT, ORGANISATION):
+            if kind in giver:
+                yield document_kind, kind, giver[kind], False
+
+
+def schema_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any]:
+    """Return the JSON Schema of an answer about this kind of document.
+
+    It has the fields of the item or of the kind of evidence. If neither is described, any short texts are allowed.
+    """
+    form = form_of(document_kind, catalogue, allowed)
+    if form is None:
+        return _ANYTHING_SHORT
+    return {"type": "object", "additionalProperties": False, "minProperties": 1} | form
+
+
+def form_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any] | None:
+    """Return the `properties` and `required` fields of the kind of document, or None if they are not described.
+
+    Only fields in `allowed` are included; `None` includes all.
+    """
+    issuer = catalogue.issuer_of(document_kind)
+    fields: Mapping[str, Mapping[str, Any]]
+    if issuer is not None:
+        fields = stated_in(issuer.description)
+        required: Collection[str] = ()
+    elif document_kind in all_kinds():
+        fields, required = all_kinds()[document_kind].fields, all_kinds()[document_kind].required
+    else:
+        return None
+    names = [name for name in fields if allowed is None or name in allowed]
+    properties = {name: answer_validation.standalone(fields[name], answer_validation.DOCUMENT) for name in names}
+    return {"properties": properties, "required": [name for name in required if name in names]}
+
+
+_ANYTHING_SHORT: dict[str, Any] = {
+    "type": "object",
+    "minProperties": 1,
+    "maxProperties": 30,
+    "propertyNames": {"pattern": "^[a-z][a-z0-9_]{0,39}$"},
+    "additionalProperties": {"anyOf": [{"type": "string", "maxLength": 500}, {"type": "integer"}, {"type": "boolean"}]},
+}

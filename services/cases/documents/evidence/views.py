@@ -1,0 +1,156 @@
+"""Evidence as plain JSON, with times in UTC: for the applicant, for staff of the case, and for the source."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from services.cases.catalogue.evidence_kinds import all_kinds
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.result_fields import stated_in
+from services.cases.core.views import time_view
+from services.cases.documents.evidence import domain
+from services.cases.documents.evidence.domain import Content, Evidence, Source
+from services.cases.documents.evidence.source_lookup import form_of
+from services.cases.documents.evidence_sources.agreements import Allowed
+
+
+def source_view(source: Source, catalogue: Catalogue, name: Mapping[str, str], keys: Sequence[str]) -> dict[str, Any]:
+    """Describe a document that a form can ask consent for. `keys` are the form fields that its source gets."""
+    return {
+        "document": source.document,
+        "name": dict(name),
+        "paper": source.paper,
+        "source_kind": source.kind,
+        "source": source.code,
+        "source_name": source_name(source.paper, catalogue),
+        "keys": list(keys),
+    }
+
+
+def offered_view(source: Source, catalogue: Catalogue, may: list[str]) -> dict[str, Any]:
+    """Describe a document that can be fetched but has not been requested yet."""
+    return {
+        "id": None,
+        "document": source.document,
+        "paper": source.paper,
+        "source_kind": source.kind,
+        "source": source.code,
+        "source_name": source_name(source.paper, catalogue),
+        "status": domain.WANTED,
+        "may": may,
+        "consented_at": None,
+        "asked_at": None,
+        "due_at": None,
+        "answered_at": None,
+        "valid_until": None,
+        "origin": None,
+        "reason": None,
+        "fields": {},
+        "labels": {},
+        "is_lost": False,
+        "is_taken_back": False,
+        "check": {"fields": [], "differs": False, "reason": None},
+    }
+
+
+def evidence_view(
+    evidence: Evidence, content: Content, catalogue: Catalogue, may: list[str], *, is_shown: bool
+) -> dict[str, Any]:
+    """Describe one piece of evidence. `may` is what the reader may do; `is_shown` includes the content.
+
+    `labels` are the names of the fields and of the values of choices.
+    """
+    return {
+        "id": evidence.id,
+        "document": evidence.document,
+        "paper": evidence.paper,
+        "source_kind": evidence.source_kind,
+        "source": evidence.source,
+        "source_name": source_name(evidence.paper, catalogue),
+        "status": evidence.status,
+        "may": may,
+        "consented_at": _time(evidence.consented_at),
+        "asked_at": _time(evidence.asked_at),
+        "due_at": _time(evidence.due_at) if evidence.status in domain.WAITING else None,
+        "answered_at": _time(evidence.answered_at),
+        "valid_until": evidence.valid_until.isoformat() if evidence.valid_until else None,
+        "origin": evidence.origin,
+        "reason": content.reason if is_shown else None,
+        "fields": dict(content.fields) if is_shown else {},
+        "labels": _labels(evidence.paper, catalogue) if is_shown else {},
+        "is_lost": bool(content.is_lost) and is_shown,
+    }
+
+
+def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
+    """Describe a request in the source's list."""
+    return {
+        "id": evidence.id,
+        "number": evidence.number,
+        "item": evidence.item,
+        "item_name": catalogue.name_of(evidence.item),
+        "paper": evidence.paper,
+        "paper_name": document_kind_name(evidence.paper, catalogue),
+        "status": evidence.status,
+        "asked_at": _time(evidence.asked_at),
+        "due_at": _time(evidence.due_at),
+    }
+
+
+def one_request_view(
+    evidence: Evidence, catalogue: Catalogue, keys: Mapping[str, str], allowed: Allowed
+) -> dict[str, Any]:
+    """Describe one request for its source. `keys` are for the search; `form` says what an answer may contain."""
+    return request_view(evidence, catalogue) | {
+        "keys": dict(keys),
+        "labels": _labels(evidence.paper, catalogue),
+        "form": form_of(evidence.paper, catalogue, allowed.fields),
+    }
+
+
+def own_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
+    """Describe evidence for the page "my evidence and consents"."""
+    more = {
+        "number": evidence.number,
+        "item": evidence.item,
+        "item_name": catalogue.name_of(evidence.item),
+        "paper_name": document_kind_name(evidence.paper, catalogue),
+        "consented_until": _time(evidence.consented_until),
+    }
+    # this list is shown outside the case; other actions are possible on the page of the case
+    may = [domain.WITHDRAW] if evidence.may(domain.WITHDRAW) else []
+    if evidence.draft:
+        more["draft"] = evidence.draft
+    return evidence_view(evidence, Content(), catalogue, may, is_shown=False) | more
+
+
+def fetched_in(shown: Iterable[Mapping[str, Any]]) -> set[str]:
+    """Return the documents in a list of `evidence_view` that the applicant need not hand in."""
+    return {each["document"] for each in shown if each["status"] in domain.FETCHED}
+
+
+def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
+    """Return the name of the source, or None for a department that is known only by its code."""
+    issuer = catalogue.issuer_of(document_kind)
+    if issuer is not None:
+        return catalogue.authority_name(issuer)
+    issued_by: dict[str, str] | None = catalogue.document_kinds.get(document_kind, {}).get("issuer")
+    return issued_by
+
+
+def document_kind_name(document_kind: str, catalogue: Catalogue) -> dict[str, str]:
+    issuer = catalogue.issuer_of(document_kind)
+    if issuer is not None:
+        return dict(issuer.description["result"]["name"])
+    return dict(catalogue.document_kinds.get(document_kind, {}).get("name", {"zh-Hans": document_kind}))
+
+
+def _labels(document_kind: str, catalogue: Catalogue) -> dict[str, Any]:
+    issuer, kind = catalogue.issuer_of(document_kind), all_kinds().get(document_kind)
+    fields = stated_in(issuer.description) if issuer else kind.fields if kind else {}
+    return {name: {"title": each["x-title"], "values": each.get("x-labels", {})} for name, each in fields.items()}
+
+
+def _time(at: Any) -> str | None:
+    return time_view(at) if at else None

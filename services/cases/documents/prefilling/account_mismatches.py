@@ -1,0 +1,74 @@
+"""Compares a form with what the applicant's account has confirmed. Differences are shown to the officer.
+
+This module uses no clock and no database.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any, Final
+
+from contracts import typed
+from contracts.identity_documents import birth_date, recognized
+from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, OF_COMPANY, PHONE
+from services.cases.rules.evidence_comparison import Method, Simplify, is_same
+
+IsSame = Callable[[str, Mapping[str, Any], Simplify], bool | None]
+"""A function that says whether an answer equals what the account has confirmed, or None if the account has no such
+fact."""
+
+
+def find_differing(
+    form: Mapping[str, Any], answers: Mapping[str, Any], account: Mapping[str, Any], simplify: Simplify
+) -> list[str]:
+    """Return the fields whose answers differ, in the order of the form. `form` is the JSON Schema of the form.
+
+    `account` is the response of `identity.get_known_facts`. Fields that the person has left empty do not count.
+    """
+    found = []
+    for name, field in form["properties"].items():
+        compare, answer = _COMPARED.get(field.get(MARK, "")), answers.get(name)
+        if compare and isinstance(answer, str) and answer and compare(answer, account, simplify) is False:
+            found.append(name)
+    return found
+
+
+def _is_name(answer: str, account: Mapping[str, Any], simplify: Simplify) -> bool | None:
+    return is_same(answer, account["name"], Method.NAME, simplify) if account.get("is_name_confirmed") else None
+
+
+def _is_document(answer: str, account: Mapping[str, Any], _: Simplify) -> bool | None:
+    numbers = {number for _, number in account.get("documents", ())}
+    found = recognized(answer)
+    return (found[1] if found else answer) in numbers if numbers else None
+
+
+def _is_birth_date(answer: str, account: Mapping[str, Any], _: Simplify) -> bool | None:
+    days = {day.isoformat() for kind, number in account.get("documents", ()) if (day := birth_date(kind, number))}
+    return answer in days if days else None
+
+
+def _is_phone(answer: str, account: Mapping[str, Any], _: Simplify) -> bool | None:
+    phone = typed.phone(answer)
+    # the account knows no landline, so nobody can tell whether it is the person's
+    return phone == account["phone"] if phone and account.get("phone") else None
+
+
+def _is_mail(answer: str, account: Mapping[str, Any], _: Simplify) -> bool | None:
+    return answer.casefold() == account["email"].casefold() if account.get("email") else None
+
+
+def _is_of_company(key: str, answer: str, account: Mapping[str, Any], simplify: Simplify) -> bool | None:
+    known = (account.get("company") or {}).get(key)
+    return is_same(answer, known, Method.NAME, simplify) if known else None
+
+
+_COMPARED: Final[Mapping[str, IsSame]] = {
+    **{fact: partial(_is_of_company, key) for fact, key in OF_COMPANY.items()},
+    NAME: _is_name,
+    ID_NUMBER: _is_document,
+    BIRTH_DATE: _is_birth_date,
+    PHONE: _is_phone,
+    MAIL: _is_mail,
+}

@@ -1,0 +1,87 @@
+"""Saves which answers of a form differ from what the applicant's account has confirmed. It saves only names of
+fields. A company that states another name or credit code is refused."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from chassis.util.chinese_scripts import to_simplified
+from contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, MARK
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.joint_parts import asked_of
+from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling import store
+from services.cases.documents.prefilling.account_mismatches import find_differing
+from services.cases.documents.prefilling.id_card_waiver import is_about_account
+from services.cases.rules.workflow.case import Case
+
+
+def save_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    if found := _differing(tx, item, answers):
+        _require_own_company(item, found)
+        store.save_differing(tx.session, number, item.code, found)
+
+
+def save_joint_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    """Save for each part of a joint case which answers differ from the account.
+
+    Only the joint form says which questions are about the applicant. For example, a part may ask about its applicant
+    where the joint form asks about the mother.
+    """
+    found = _differing(tx, item, answers)
+    _require_own_company(item, found)
+    for part in asked_of(item.parts, answers) if found else ():
+        if fields := [field for field, source in part.fields.items() if source in found]:
+            store.save_differing(tx.session, number, part.item, fields)
+
+
+def update_mismatches(
+    tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any], *, joint: str | None
+) -> None:
+    """Save which answers of a corrected form differ from the account. This replaces the earlier result.
+
+    If the case is a part of a joint case, `joint` is the number of the joint case.
+    """
+    if tx.account is None:
+        return
+    found = _differing(tx, item, answers)
+    if joint is not None:
+        asked = _asked_of_applicant(tx, joint, item.code)
+        found = [field for field in found if field in asked]
+    _require_own_company(item, found)
+    store.save_differing(tx.session, joint or number, item.code, found)
+
+
+def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    """Ask for the ID card after all if a corrected form names somebody else."""
+    if case.is_identified and not (tx.account and is_about_account(item, answers, tx.account)):
+        store.clear_identified(tx.session, case.number)
+
+
+def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:
+    return find_differing(item.description["form"], answers, tx.account or {}, to_simplified)
+
+
+def _require_own_company(item: ServiceItem, differing: Collection[str]) -> None:
+    """The result states these answers, and `/verify` shows the name as its holder's."""
+    fields = item.description["form"]["properties"]
+    if wrong := [name for name in differing if fields[name][MARK] in (COMPANY_NAME, CREDIT_CODE)]:
+        raise InvalidInput([Fault(pointer=f"/form/{name}", rule="ownCompany", value=True) for name in wrong])
+
+
+def _asked_of_applicant(tx: Transaction, joint: str, code: str) -> Collection[str]:
+    """Return the fields of a part that the joint form asks about the applicant."""
+    filed = joint_store.load(tx.session, joint)
+    assert filed is not None  # noqa: S101 - a foreign key guarantees it
+    whole = tx.item(filed.item, filed.item_version)
+    asked = whole.description["form"]["properties"]
+    return {
+        field
+        for part in whole.parts
+        if part.item == code
+        for field, source in part.fields.items()
+        if MARK in asked[source]
+    }

@@ -1,0 +1,65 @@
+"""Prefills a form with known facts. Only answers that the form would accept are filled in."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+from contracts.identity_documents import recognized
+from services.cases.catalogue.applicant_facts import DOCUMENT, ID_NUMBER, MARK, SOMEBODY_ELSE, Known
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.rules import answer_validation, validation
+
+Answers = dict[str, tuple[Any, str]]
+"""Map each field to its value and the source of the value."""
+
+
+def fill(
+    item: ServiceItem,
+    known: Sequence[Known],
+    given: Mapping[str, Any],
+    allowed: Collection[str] | None,
+    *,
+    is_ahead: bool = False,
+) -> Answers:
+    """Return answers for the fields that are not `given`. Each comes from the first of `known` that has a fitting
+    value.
+
+    `allowed` are the facts that may be used, or None for all. A field that the form does not show with these answers
+    stays empty, because the form would refuse an answer to it. With `is_ahead` it is filled in too, because the form
+    may show it later.
+    """
+    properties: Mapping[str, Any] = item.description["form"]["properties"]
+    filled: Answers = {}
+    for name, field in properties.items():
+        fact = field.get(MARK)
+        if fact in (None, DOCUMENT, SOMEBODY_ELSE) or name in given or (allowed is not None and fact not in allowed):
+            continue
+        if fact == ID_NUMBER and field.get(answer_validation.DOCUMENT) in given:
+            # the kind of document was chosen already, and the known number may belong to another kind
+            continue
+        for each in known:
+            found = fitting(item, name, each.facts[fact]) if fact in each.facts else None
+            if found is not None:
+                filled |= {answered: (value, each.source) for answered, value in found.items()}
+                break
+    asked = item.form.asked({name: value for name, (value, _) in filled.items()} | dict(given))
+    return {name: answer for name, answer in filled.items() if is_ahead or name in asked}
+
+
+def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:
+    """Return the answer in the spelling of the form, or None if the form would refuse it.
+
+    For the number of an identity document, the result also has the kind of document if the form asks for it.
+    """
+    schema: dict[str, Any] = item.description["form"]
+    field = schema["properties"][name]
+    answers = {name: value}
+    kind_field = field.get(answer_validation.DOCUMENT)
+    if kind_field is not None:
+        found = recognized(value) if isinstance(value, str) else None
+        answers[kind_field] = found[0] if found else None
+    answers = validation.normalize(answers, item.validator)
+    # check these fields alone, because other required fields have no answer yet
+    alone = {each: answer_validation.standalone(schema["properties"][each]) for each in answers}
+    return answers if validation.validator({"type": "object", "properties": alone}).is_valid(answers) else None

@@ -1,0 +1,46 @@
+"""Decides whether an applicant is identified, so that their own ID card is not asked for.
+
+At level 3 a clerk has seen the card. But many people file for a parent or a child, so the form must name themselves.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.util.chinese_scripts import to_simplified
+from contracts.actors import IN_PERSON
+from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling.account_mismatches import find_differing
+
+
+def is_identified(
+    tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], sources: Mapping[str, str] | None = None
+) -> bool:
+    """Return whether the item asks for the applicant's ID card, and this application needs none.
+
+    The pages of a draft do not load the account. They pass the `sources` of the answers that were filled in.
+    """
+    if tx.actor.acr < IN_PERSON or not any(each.get("is_own_id") for each in item.description.get("documents", ())):
+        return False
+    if tx.account is not None:
+        return is_about_account(item, answers, tx.account)
+    return sources is not None and all(sources.get(name) == ACCOUNT for name in _identifying(item, answers))
+
+
+def is_about_account(item: ServiceItem, answers: Mapping[str, Any], account: Mapping[str, Any]) -> bool:
+    fields = _identifying(item, answers)
+    if ID_NUMBER in fields.values() and not account.get("documents"):
+        return False
+    confirmed = {**account, "is_name_confirmed": True}
+    return fields.keys().isdisjoint(find_differing(item.description["form"], answers, confirmed, to_simplified))
+
+
+def _identifying(item: ServiceItem, answers: Mapping[str, Any]) -> dict[str, str]:
+    """Map the answered fields that say who the applicant is to their facts."""
+    fields = item.description["form"]["properties"]
+    return {
+        name: each[MARK] for name, each in fields.items() if each.get(MARK) in (NAME, ID_NUMBER) and answers.get(name)
+    }

@@ -1,0 +1,93 @@
+"""Finds the answers to a form that the platform knows already."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from contracts import access
+from contracts.actors import OWN_CLIENTS
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.applicant_facts import Known
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import access_log
+from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling import store
+from services.cases.documents.prefilling.form_fill import Answers, fill
+from services.cases.documents.results import store as results
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow import roles
+
+MAX_CERTIFICATES: Final = 20
+MAX_CASES: Final = 10
+
+
+def get_known_answers(tx: Transaction, item: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Return the known answers to a form (`answers`), and where each of them comes from (`sources`).
+
+    Both are maps by the names of the form's fields. `account` is the response of `identity.get_known_facts` for the
+    person for whom the call is made.
+    """
+    found = known_answers(tx, item, account, {})
+    return {
+        "answers": {name: value for name, (value, _) in found.items()},
+        "sources": {name: source for name, (_, source) in found.items()},
+    }
+
+
+def known_answers(
+    tx: Transaction,
+    item: str,
+    account: Mapping[str, Any] | None,
+    given: Mapping[str, Any],
+    *,
+    is_ahead: bool = False,
+) -> Answers:
+    """Return the known answers to the fields that are not `given`. The access is logged if there are any.
+
+    Facts from the account come first, then those of valid certificates, then those of the last cases. With `is_ahead`,
+    fields are filled in even if the form will only show them after other answers. Raise `NotPermitted` for API clients,
+    and for an agent whose mandate does not cover the item.
+    """
+    applicant = roles.applicant_of(tx.actor)
+    roles.require_mandate_for(tx.actor, item)
+    offered = tx.catalogue.get_online(item)
+    own = list(applicant_facts.of_account(account or {}))
+    # a company's earlier forms have the personal data of other handlers
+    earlier = () if applicant.is_company else _stated(tx, applicant.subject)
+    stated = [each for each in earlier if applicant_facts.is_about(each, own)]
+    allowed = None if tx.actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
+    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+    if found:
+        access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
+    return found
+
+
+def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:
+    """Yield the facts in certificates and cases. An agent only gets those of items that their mandate covers."""
+    day = filing_day(tx.now)
+    for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
+        if _may_see(tx, result.item):
+            yield _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
+    for case in store.list_answered(tx.session, applicant, MAX_CASES):
+        if _may_see(tx, case.item):
+            yield _of(tx, applicant_facts.CASE, case, case.form)
+
+
+def _may_see(tx: Transaction, item: str) -> bool:
+    return tx.actor.mandate is None or tx.actor.mandate.covers(item)
+
+
+def _of(tx: Transaction, source: str, filed: Any, answers: Mapping[str, Any]) -> Known:
+    item = tx.item(filed.item, filed.item_version)
+    return applicant_facts.of_answers(source, _with_marks(item, tx), answers)
+
+
+def _with_marks(item: ServiceItem, tx: Transaction) -> Mapping[str, Any]:
+    """Return the form with the marks (`x-known`) that say which facts were asked for.
+
+    Old versions of an item have no marks. Today's version has the same fields, so its marks are used for them.
+    """
+    form: Mapping[str, Any] = item.description["form"]
+    is_marked = any(applicant_facts.MARK in field for field in form["properties"].values())
+    return form if is_marked or item.code not in tx.catalogue else tx.catalogue.get(item.code).description["form"]

@@ -1,0 +1,227 @@
+"""The adapter for registers of evidence: one HTTP/JSON interface for all of them.
+
+`POST <url>/oauth/token` with client credentials (RFC 6749, section 4.4; scope `evidence`) returns a token for `POST
+<url>/v1/evidence` with `{"kind", "keys", "purpose"}` and the header `Idempotency-Key`. The response is 200 with
+`{"result": "provided", "fields": {...}, "valid_until": day or null}` or `{"result": "needs-citizen"}`, or 404 with
+`{"result": "not-found"}`. A register that is overloaded or down responds with 429 or 503 with `Retry-After`. Only https
+is used, except in local runs. The search keys are in the body, because servers on the way log URLs.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from enum import StrEnum
+from typing import Any, Final, Protocol
+from urllib.parse import quote_plus
+
+import httpx2
+
+from chassis.net.ca_bundle import authorities_for
+from chassis.net.proxy_transport import AsyncProxied
+from services.cases.catalogue.evidence_kinds import Kind
+from services.cases.rules import validation
+
+CONNECT_SECONDS: Final = 3.0
+ANSWER_SECONDS: Final = 10.0
+"""The timeout for one attempt to ask a register, in seconds. It includes the request for a token."""
+
+MAX_RESPONSE_BYTES: Final = 65_536
+MAX_RETRY_AFTER: Final = 3_600.0
+_CONNECT_RETRIES: Final = 1
+_TOKEN_MARGIN_SECONDS: Final = 30
+_SCOPE: Final = "evidence"
+
+
+class Result(StrEnum):
+    """The possible results of a question to a register."""
+
+    PROVIDED = "provided"
+    NOT_FOUND = "not-found"
+    NEEDS_CITIZEN = "needs-citizen"
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """One question to a register.
+
+    `id` is the same for every attempt; `purpose` is the service item that needs the evidence.
+    """
+
+    id: str
+    kind: Kind
+    keys: Mapping[str, str] = field(repr=False)
+    purpose: str
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """An answer of a register.
+
+    `holders` are the ID numbers of the document's holders by field, even if `fields` may not contain them.
+    """
+
+    result: Result
+    fields: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    valid_until: date | None = None
+    holders: Mapping[str, str] = field(default_factory=dict, repr=False)
+
+
+class NoAnswer(Exception):
+    """The register gave no usable answer, but may do so later.
+
+    The first argument is a word for the log; it never contains what was asked. The second one is the number of seconds
+    to wait, if the register gives it.
+    """
+
+    @property
+    def word(self) -> str:
+        return str(self.args[0])
+
+    @property
+    def retry_after(self) -> float:
+        return float(self.args[1]) if len(self.args) > 1 else 0.0
+
+
+_OF_RESULT: Final = {Result.PROVIDED: 200, Result.NEEDS_CITIZEN: 200, Result.NOT_FOUND: 404}
+
+
+class Registry(Protocol):
+    """The interface of a register, whatever protocol it uses."""
+
+    async def look_up(self, question: Question) -> Answer:
+        """Query the register and return its response. Raise `NoAnswer` if there is no usable one."""
+
+    async def check(self) -> None:
+        """Check that the register can be reached and accepts our credentials. Raise `NoAnswer` if not."""
+
+
+class HttpRegistry:
+    """A register that speaks HTTP/JSON. `now` is a monotonic clock in seconds."""
+
+    def __init__(
+        self, http: httpx2.AsyncClient, client_id: str, secret: str, now: Callable[[], float] = time.monotonic
+    ) -> None:
+        self._http = http
+        # RFC 6749, section 2.3.1: both must be form-encoded before they are joined
+        self._credentials = (quote_plus(client_id), quote_plus(secret))
+        self._now = now
+        self._token: tuple[str, float] = ("", 0)
+
+    async def look_up(self, question: Question) -> Answer:
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS):
+                return _answer(question.kind, *await self._request(question))
+        except TimeoutError as error:
+            raise NoAnswer("timeout") from error
+        except httpx2.HTTPError as error:
+            # the text of the error is left out, because it may contain what was asked
+            raise NoAnswer(type(error).__name__) from None
+
+    async def check(self) -> None:
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS):
+                await self._access_token()
+        except TimeoutError as error:
+            raise NoAnswer("timeout") from error
+        except httpx2.HTTPError as error:
+            raise NoAnswer(type(error).__name__) from None
+
+    async def close(self) -> None:
+        await self._http.aclose()
+
+    async def _request(self, question: Question) -> tuple[int, bytes, Mapping[str, str]]:
+        payload = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
+        for is_last in (False, True):
+            headers = {"Authorization": f"Bearer {await self._access_token()}", "Idempotency-Key": question.id}
+            response = await self._post("/v1/evidence", headers=headers, json=payload)
+            if response[0] != httpx2.codes.UNAUTHORIZED or is_last:
+                break
+            # the register has revoked the token before it expired
+            self._token = ("", 0)
+        return response
+
+    async def _access_token(self) -> str:
+        known, until = self._token
+        requested_at = self._now()
+        if requested_at < until:
+            return known
+        form = {"grant_type": "client_credentials", "scope": _SCOPE}
+        status, body, headers = await self._post("/oauth/token", auth=self._credentials, data=form)
+        if status != httpx2.codes.OK:
+            raise NoAnswer(f"token-{status}", _retry_after(headers))
+        try:
+            payload = json.loads(body)
+            token, lifetime = str(payload["access_token"]), int(payload.get("expires_in", 0))
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise NoAnswer("token-unreadable") from None
+        self._token = (token, requested_at + lifetime - _TOKEN_MARGIN_SECONDS)
+        return token
+
+    async def _post(self, path: str, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
+        """Send a request and return the response. Reading stops when it is larger than any valid answer."""
+        body = b""
+        async with self._http.stream("POST", path, **sent) as response:
+            # raw bytes are read, because compressed data could unpack to a thousand times its size
+            async for chunk in response.aiter_raw():
+                body += chunk
+                if len(body) > MAX_RESPONSE_BYTES:
+                    raise NoAnswer("too-large")
+        return response.status_code, body, response.headers
+
+
+def open_registry(url: str, client_id: str, secret: str) -> HttpRegistry:
+    """Connect to a register.
+
+    Redirects are not followed, so answers come only from the URL that the operator gave.
+    """
+    timeout = httpx2.Timeout(ANSWER_SECONDS, connect=CONNECT_SECONDS)
+    verify = authorities_for(url)
+    transport = AsyncProxied(
+        lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, retries=_CONNECT_RETRIES, verify=verify)
+    )
+    headers = {"Accept": "application/json", "Accept-Encoding": "identity", "User-Agent": "OneHall-Evidence/1"}
+    http = httpx2.AsyncClient(
+        base_url=url, headers=headers, timeout=timeout, transport=transport, follow_redirects=False
+    )
+    return HttpRegistry(http, client_id, secret)
+
+
+def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) -> Answer:
+    """Read an answer. Raise `NoAnswer` if it breaks the rules of the interface."""
+    if status not in _OF_RESULT.values():
+        raise NoAnswer(f"status-{status}", _retry_after(headers))
+    try:
+        payload = json.loads(body)
+        result = Result(payload["result"])
+        valid_until = date.fromisoformat(payload["valid_until"]) if payload.get("valid_until") else None
+    except (ValueError, KeyError, TypeError, AttributeError):
+        raise NoAnswer("unreadable") from None
+    # a wrong URL also gives 404, and that must not count as "not found"
+    if _OF_RESULT[result] != status:
+        raise NoAnswer(f"status-{status}")
+    if result is not Result.PROVIDED:
+        return Answer(result)
+    fields = payload.get("fields")
+    if isinstance(fields, dict):
+        # registers often pad text with spaces to the width of a column
+        fields = {name: " ".join(each.split()) if isinstance(each, str) else each for name, each in fields.items()}
+        fields = validation.normalize(fields, kind.fields_validator)
+    # the schema's message is left out, because it repeats the value
+    if not kind.fields_validator.is_valid(fields):
+        raise NoAnswer("breaks-its-schema")
+    return Answer(result, fields, valid_until)
+
+
+def _retry_after(headers: Mapping[str, str]) -> float:
+    """Return how many seconds to wait before the next request, as the header `Retry-After` says (RFC 9110, section
+    10.2.3).
+
+    Registers do not use the header's other form, a date.
+    """
+    header = headers.get("retry-after", "")
+    return min(float(header), MAX_RETRY_AFTER) if header.isascii() and header.isdecimal() else 0.0

@@ -1,0 +1,60 @@
+"""The documents of a joint item or a joint case, as applicants and staff see them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.core.joint_parts import domain, store
+from services.cases.core.joint_parts.domain import Part
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.access import is_visible
+from services.cases.documents.attachments.joint_documents import described, merged_of, of_case
+from services.cases.documents.declarations import domain as declaration_rules
+from services.cases.documents.declarations import joint as joint_declarations
+from services.cases.documents.requirements import from_registries
+from services.cases.documents.requirements.views import documents_view
+
+
+def shown(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
+    """Return the item's description for applicants. For a joint item, it has the documents and the declaration for all
+    its parts."""
+    if not item.is_joint:
+        return item.description
+    description = declaration_rules.described(described(catalogue, item))
+    return item.description | {name: description[name] for name in ("documents", "declaration") if name in description}
+
+
+def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[str, Any]:
+    """Return the documents of a joint case.
+
+    The result has `documents` in the same format as for a single case, and the descriptions of these documents as
+    `asked_documents`.
+    """
+    files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
+    item = _for_reader(tx, joint, parts, {file.document for file in files})
+    open_parts = [each.part for each in domain.progress(parts) if each.is_open]
+    declared = joint_declarations.list_active(tx, joint, open_parts)
+    seen = store.list_seen(tx.session, joint)
+    fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, joint, parts))
+    return {
+        "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes),
+        "asked_documents": item["documents"],
+    }
+
+
+def _for_reader(tx: Transaction, joint: str, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:
+    """Return the descriptions of the documents that open parts of the joint case still ask for.
+
+    They are followed by documents that were handed in (`handed_in`) for parts that have ended.
+    """
+    description = of_case(tx, joint, parts, handed_in)
+    known = {each["code"] for each in description["documents"]}
+    past = [
+        each | {"required": False, "is_past": True}
+        for each in merged_of(tx, joint, parts, handed_in)
+        if each["code"] in set(handed_in) - known
+    ]
+    return description | {"documents": description["documents"] + past}

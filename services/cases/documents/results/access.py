@@ -1,0 +1,60 @@
+"""Access control for results: loads the result of a case that the actor may see, and the actor's own certificates."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from contracts.actors import Actor
+from contracts.errors import NotFound, NotPermitted
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.city.cross_region.issuing_authority import Issuer, issuer_of
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import store
+from services.cases.documents.results.domain import Content, Result
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+_DIGITS = 5
+
+
+def require_result(tx: Transaction, number: str, *, for_update: bool = False) -> tuple[Case, Result, Content]:
+    """Return the case and the result of its last decision.
+
+    Raise the same `NotFound` for an unknown case, somebody else's case, and a case without a decision.
+    """
+    load = cases.lock_case if for_update else cases.load_case
+    case = load(tx.session, number) if is_case_number(number) else None
+    if case is None or (not roles.roles_of(tx.actor, case) and tx.actor.program is None):
+        raise NotFound("result", str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    found = store.load_newest(tx.session, tx.ciphers.results, case.number)
+    if found is None:
+        raise NotFound("result", case.number)
+    return case, *found
+
+
+def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
+    """Return the authority in whose name a result was issued. `item` is the version under which the case was filed."""
+    issuer = issuer_of(tx.places, tx.catalogue, item, result.region, result.department)
+    return replace(issuer, name=dict(result.issuer_name)) if result.issuer_name else issuer
+
+
+def require_holder(actor: Actor) -> None:
+    """Raise `NotPermitted` for API clients, and for agents, because a mandate does not cover the person's
+    certificates."""
+    if not actor.subject or roles.is_api_client(actor) or actor.mandate is not None:
+        raise NotPermitted("list_certificates")
+
+
+def require_own(tx: Transaction, number: str) -> tuple[Result, Content]:
+    """Return a certificate of the actor. `number` is the case number, a hyphen and the serial number. Raise
+    `NotFound`."""
+    require_holder(tx.actor)
+    case, _, serial = str(number).rpartition("-")
+    is_number = is_case_number(case) and serial.isascii() and serial.isdecimal() and len(serial) < _DIGITS
+    found = store.load_own(tx.session, tx.ciphers.results, tx.actor.subject, case, int(serial)) if is_number else None
+    if found is None:
+        raise NotFound("certificate", str(number)[:64])
+    return found

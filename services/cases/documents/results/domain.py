@@ -1,0 +1,170 @@
+"""The rules of results: what a decision issues, how long it is valid, and what ends it.
+
+This module uses no clock and no database.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any, Final
+
+from chassis.domain.working_days import add_months
+from services.cases.catalogue.result_fields import VALID_UNTIL
+from services.cases.rules.workflow.renewal import renewal_time
+
+VALID: Final = "valid"
+SUPERSEDED: Final = "superseded"
+"""Another decision on the same case has replaced the result."""
+REVOKED: Final = "revoked"
+EXPIRED: Final = "expired"
+"""The last valid day of the result has passed. This status is never stored; it is computed from the date."""
+
+CERTIFICATE: Final = "certificate"
+"""A certificate states facts about its holder, and is evidence for other items."""
+DECISION: Final = "decision"
+"""A decision states the outcome and the reason: a refusal, or an approval whose result is handed out on paper."""
+
+REFUSAL: Final = "refusal"
+"""The document type (`paper`) of a refusal. An approval has the item's own code."""
+
+REOPENED: Final = "reopened"
+RENEWED: Final = "renewed"
+"""A newer certificate of the same holder has replaced this one."""
+ERROR: Final = "error"
+FALSE_STATEMENT: Final = "false-statement"
+REVOCATION_REASONS: Final = (ERROR, FALSE_STATEMENT, "ground-gone", "at-request", "misused")
+"""The reasons for revoking a result: our mistake, a false statement, a basis that no longer exists, the holder's
+request, and misuse."""
+
+_FOUR_BYTES: Final = 4
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """The personal data of a result, encrypted in the database. The first of `fields` is the name of the person."""
+
+    code: str
+    fields: Mapping[str, Any] = field(default_factory=dict)
+    reason: str | None = None
+
+    @property
+    def rare_characters(self) -> str:
+        """Characters that some fonts lack: those with four bytes in GB 18030.
+
+        They are sorted and without duplicates, so they reveal no personal data.
+        """
+        all_text = "".join(map(str, self.fields.values())) + (self.reason or "")
+        return "".join(sorted({each for each in all_text if len(each.encode("gb18030", "replace")) == _FOUR_BYTES}))
+
+    @property
+    def named(self) -> str | None:
+        first = next(iter(self.fields.values()), None)
+        return first if isinstance(first, str) else None
+
+    @property
+    def is_lost(self) -> bool:
+        return not self.code
+
+
+LOST: Final = Content(code="")
+"""The content of a result that can no longer be decrypted. The result stays valid, but no document of it can be
+made."""
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """The result of one decision on a case. A case that was reopened has one result for each decision.
+
+    `paper` is its document type: its code in the catalogue (an item's `result.code`, a document's `proofs`), and
+    `holder` is the applicant's `sub`. `serial` counts the results of the case from 1. `valid_until` is the last valid
+    day, or None without a limit.
+    """
+
+    id: str
+    number: str
+    serial: int
+    paper: str
+    form: str
+    decision: str
+    holder: str
+    item: str
+    item_version: int
+    department: str
+    issued_at: datetime
+    issued_on: date
+    valid_until: date | None
+    status: str = VALID
+    ended_at: datetime | None = None
+    end_reason: str | None = None
+    issuer_name: Mapping[str, str] | None = field(default=None, compare=False)
+    """The name that the authority had when it issued the result. It is empty if only its code was known, and None in a
+    result of a previous release until the backfill has saved it."""
+    file_sha256: str | None = None
+    """The digest of the file that the office has issued with an approval."""
+    region: str = ""
+    """The region of the case, which says which office of the authority has issued the result. It is not stored here."""
+
+    @property
+    def document_number(self) -> str:
+        return f"{self.number}-{self.serial}"
+
+    @property
+    def is_revocable(self) -> bool:
+        """Whether the result is valid, or can become valid again when its successor is revoked."""
+        return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
+
+    def status_on(self, day: date) -> str:
+        """Return the status on this day: `valid`, `superseded`, `revoked` or `expired`.
+
+        A result that was revoked or superseded keeps that status after its last day.
+        """
+        is_over = self.valid_until is not None and day > self.valid_until
+        return EXPIRED if self.status == VALID and is_over else self.status
+
+
+def last_day(issued_on: date, months: int | None) -> date | None:
+    """Return the last day on which a result is valid, if it is valid for this number of months."""
+    return None if months is None else add_months(issued_on, months)
+
+
+def first_end(issued_on: date, declared: Mapping[str, Any], granted: Mapping[str, Any]) -> date | None:
+    """Return the last day that the office has granted, or else the one that follows from the item's `result`."""
+    if VALID_UNTIL in granted:
+        return date.fromisoformat(granted[VALID_UNTIL])
+    return last_day(issued_on, declared.get("valid_months"))
+
+
+def in_order(fields: Iterable[str], granted: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what is granted in the order of the item's `fields`, without the last day."""
+    return {name: granted[name] for name in fields if name in granted and name != VALID_UNTIL}
+
+
+def renewable_from(result: Result, declared: Mapping[str, Any]) -> date | None:
+    """Return the first day on which the holder may renew a result.
+
+    Return None if it has no last day, or was revoked or superseded. An expired result may still be renewed. `declared`
+    is the item's `result`.
+    """
+    if result.status != VALID or result.valid_until is None:
+        return None
+    return result.valid_until - renewal_time(declared)
+
+
+def form_of(declared: Mapping[str, Any], decision: str) -> str:
+    """Return whether the result is a `CERTIFICATE` or a `DECISION`. `declared` is the item's `result`.
+
+    If the item issues its result only on paper, the platform issues the decision and not a certificate.
+    """
+    return CERTIFICATE if decision == "approved" and declared.get("electronic") else DECISION
+
+
+def stated(declared: Mapping[str, Any], answers: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the answers that the result states: only the fields that the item names, in its order."""
+    return {name: answers[name] for name in declared.get("fields", ()) if name in answers}
+
+
+def is_renewed(older: Mapping[str, Any], newer: Mapping[str, Any], by: Sequence[str]) -> bool:
+    """Return whether the newer certificate replaces the older one: both have the same values in the fields `by`."""
+    return bool(by) and all(name in older and older[name] == newer.get(name) for name in by)

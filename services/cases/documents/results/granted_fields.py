@@ -1,0 +1,78 @@
+"""Validates what an office grants with an approval, such as the sum of a refund. An item describes these fields in
+`result.granted`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any, Final
+
+from contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import money_format
+from services.cases.documents.results.photos import photo_errors
+from services.cases.rules import validation
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow.action_context import Details
+from services.cases.rules.workflow.case import Case
+
+POINTER: Final = "/granted"
+
+
+def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Details) -> Mapping[str, Any]:
+    """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
+
+    Clients of previous releases approve without these values and without the photo. A caller that sends `granted`, even
+    an empty one, must provide all required values and the photo. So must every caller if the item's result has to be
+    `complete`. A department's own system always needs the values.
+    """
+    is_by_system = tx.actor.program is not None
+    is_whole = details.granted is not None or bool(item.description.get("result", {}).get("complete"))
+    errors = photo_errors(tx, case, item) if is_whole or details.with_photo else []
+    granted: dict[str, Any] = {}
+    if is_whole or is_by_system:
+        validator = item.system_validator if is_by_system else item.granted_validator
+        if validator.computes:
+            validator = validation.FormValidator(validator.schema, cases.load_form(tx.session, case.number))
+        granted = validation.as_filed(dict(details.granted or {}), validator)
+        errors = [*validation.errors_in(granted, validator, POINTER), *errors]
+    if not errors:
+        errors = [*_expiry_errors(granted, filing_day(tx.now)), *_maximum_errors(tx, case, item, granted)]
+    if errors:
+        raise InvalidInput(errors)
+    fields = granted_in(item.description)
+    return {
+        name: money_format.normalized(fields[name], value) if name in fields else value
+        for name, value in granted.items()
+    }
+
+
+def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, Any]:
+    """Return the value of `x-at-most` or `x-unique` for each granted field that has it.
+
+    The published version of the item decides, so that a new restriction also covers the cases that are running.
+    """
+    published = granted_in(tx.catalogue.get(item.code).description) if item.code in tx.catalogue else {}
+    current = {name: published.get(name, field) for name, field in granted_in(item.description).items()}
+    return {name: field[keyword] for name, field in current.items() if field.get(keyword)}
+
+
+def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
+    """Yield an error for each value above its upper limit. A question without an answer sets no limit."""
+    limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
+    form = cases.load_form(tx.session, case.number) if limits else {}
+    for name, answer in limits.items():
+        value, limit = money_format.number_in(granted[name]), money_format.number_in(form.get(answer))
+        if limit is not None and (value is None or value > limit):
+            shown = money_format.normalized(granted_in(item.description)[name], str(limit))
+            yield Fault(pointer=f"{POINTER}/{name}", rule=AT_MOST, value=shown)
+
+
+def _expiry_errors(granted: Mapping[str, Any], today: date) -> list[Fault]:
+    until = granted.get(VALID_UNTIL)
+    if until is None or until >= today.isoformat():
+        return []
+    return [Fault(pointer=f"{POINTER}/{VALID_UNTIL}", rule="formatMinimum", value=today.isoformat())]

@@ -1,0 +1,58 @@
+"""Shows an officer the certificate of a later application, before an older one is approved."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts import access
+from services.cases.core import access_log
+from services.cases.core import store as cases
+from services.cases.core.second_officer.requirement import may_displace
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.documents.results import certificate_replacement_rules, domain, store
+from services.cases.rules.case_number import filing_day, is_case_number
+from services.cases.rules.workflow import roles, states
+
+
+def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
+    """Return `{"number", "submitted_at", "may_replace", "answers"}` of the later application whose certificate is
+    valid, if any. The officer who approves an older one reads it.
+
+    `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
+    may see both cases get a result. The access is logged.
+    """
+    found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
+    if found is None or states.OFFICER not in roles.roles_of(tx.actor, found[0]):
+        return None
+    case, form = found
+    item = tx.item(case.item, case.item_version).description
+    declared = item.get("result", {})
+    if not declared.get("replaces_by"):
+        return None
+    own_fields = domain.stated(declared, form)
+    held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
+    same = [each for each in held if domain.is_renewed(each.content.fields, own_fields, declared["replaces_by"])]
+    since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
+    later = certificate_replacement_rules.newer_than(same, (since, case.number, 0), filing_day(tx.now))
+    other = cases.load_case(tx.session, later.result.number) if later else None
+    if later is None or other is None or not roles.roles_of(tx.actor, other):
+        return None
+    access_log.log_access(tx, other, access.RESULT)
+    newer_fields, properties = later.content.fields, item["form"]["properties"]
+    return {
+        "number": other.number,
+        "submitted_at": time_view(other.submitted_at),
+        "may_replace": may_displace(tx, case),
+        "answers": [
+            {
+                "title": properties[name]["x-title"],
+                "format": properties[name].get("format"),
+                "labels": properties[name].get("x-labels", {}),
+                "here": own_fields.get(name),
+                "there": newer_fields.get(name),
+            }
+            for name in declared["fields"]
+            if own_fields.get(name) != newer_fields.get(name)
+        ],
+    }

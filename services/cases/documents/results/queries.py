@@ -1,0 +1,198 @@
+"""Queries about results."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import Any, Final
+
+from chassis.db import rate_limits
+from chassis.db.database import Session
+from chassis.util.pagination import decode, page, require_limit
+from contracts import access
+from contracts.errors import NotFound, ServiceError
+from services.cases.catalogue.amendment_services import amendments_of
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.core import access_log
+from services.cases.core import store as cases
+from services.cases.core.beneficiary_name import list_named
+from services.cases.core.draft_access import parse_id
+from services.cases.core.joint_parts.domain import lost_basis
+from services.cases.core.joint_parts.store import load_parts
+from services.cases.core.second_officer.domain import REOPEN, REVOKE
+from services.cases.core.second_officer.requirement import needs_second_officer
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import domain, official_seals, store
+from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
+from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.photos import shown_photo
+from services.cases.documents.results.rate_limits import ResultKeys, too_many
+from services.cases.documents.results.views import (
+    download_view,
+    granted_fields,
+    result_view,
+    to_fetch_view,
+    verified_view,
+)
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow import actions as workflow_actions
+from services.cases.rules.workflow import roles, step_rules
+from services.cases.rules.workflow.action_context import Missing
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.procedure import Procedure
+
+MAX_HELD: Final = 20
+MAX_SHOWN: Final = 50
+
+
+def certificates_of(tx: Transaction, holder: str, certificate_type: str, at: datetime) -> list[tuple[Result, Content]]:
+    """Return the certificates of one kind that a person holds and that are valid at that time, the newest first.
+
+    `certificate_type` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller
+    that shows the content to anybody but the holder has to do that (`services.cases.core.access_log`).
+    """
+    return store.list_held(tx.session, tx.ciphers.results, holder, certificate_type, at, filing_day(at), MAX_HELD)
+
+
+def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:
+    """Return the actions on the case that the actor may do now, alone. A result that was revoked cannot be
+    delivered."""
+    actions = workflow_actions.allowed_actions(tx.actor, case, procedure, named)
+    if step_rules.is_too_early(case, tx.now):
+        actions = [each for each in actions if each not in step_rules.COMPLETING]
+    if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
+        actions.remove(REOPEN)
+    if "deliver" in actions and store.is_revoked(tx.session, case.number):
+        actions.remove("deliver")
+    if "approve" in actions and has_lost_basis(tx.session, case):
+        actions.remove("approve")
+    return actions
+
+
+def has_lost_basis(session: Session, case: Case) -> bool:
+    """Return whether the case is a part of a joint case, and a part that it needs is no longer approved."""
+    return case.joint is not None and bool(lost_basis(load_parts(session, case.joint), case.number))
+
+
+def list_ended(session: Session, ids: Sequence[str]) -> set[str]:
+    """Return the ids of results that were revoked or replaced."""
+    return store.list_ended(session, ids) if ids else set()
+
+
+def summary(tx: Transaction, number: str) -> dict[str, Any] | None:
+    """Return for the page of the case the kind and the status of its result, the decision, and what was granted. Return
+    None if there is no result."""
+    found = store.load_newest(tx.session, tx.ciphers.results, number)
+    if found is None:
+        return None
+    result, content = found
+    granted = granted_fields(content, tx.item(result.item, result.item_version))
+    shown = {"form": result.form, "decision": result.decision, "status": result.status, "granted": granted}
+    return shown | {"has_file": True} if result.file_sha256 and result.status == domain.VALID else shown
+
+
+def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str, Any]:
+    """Return what the office granted when it last approved the case, so that nobody has to type it again."""
+    names = granted_in(item.description)
+    decided = store.list_of_case(tx.session, tx.ciphers.results, number) if names else []
+    for result, content in reversed(decided):
+        if result.decision == "approved":
+            last_day = {VALID_UNTIL: result.valid_until.isoformat()} if result.valid_until else {}
+            return {name: value for name, value in {**content.fields, **last_day}.items() if name in names}
+    return {}
+
+
+def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+    """Return the result of a case that the reader may see, with its content and its downloads. The access is logged."""
+    case, result, content = require_result(tx, number)
+    access_log.log_access(tx, case, access.RESULT, purpose)
+    item = tx.item(case.item, case.item_version)
+    return _view(tx, result, content, filing_day(tx.now)) | {
+        "rare_characters": content.rare_characters,
+        "photo": shown_photo(tx, result, item),
+        "delivered_by": case.delivered_by,
+        "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
+        "downloads": [download_view(row) for row in store.list_downloads(tx.session, result.id, MAX_SHOWN)],
+        **_revoking(tx, case, result),
+        "reasons": list(domain.REVOCATION_REASONS),
+    }
+
+
+def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:
+    """Return whether the reader may revoke the result alone, or else by asking a colleague to confirm it."""
+    is_possible = result.is_revocable and roles.is_competent(tx.actor, case)
+    is_shared = is_possible and needs_second_officer(tx, case, REVOKE, is_mistake=True)
+    return {"may_revoke": is_possible and not is_shared, "may_ask_to_revoke": is_shared}
+
+
+def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """List all the reader's own certificates with any status, the newest first.
+
+    The first page also has `to_fetch`: results on paper that can be collected at a hall. Agents with a mandate have no
+    such list.
+    """
+    require_holder(tx.actor)
+    size, before = require_limit(limit), decode(cursor, lambda key: parse_id(key) is not None)
+    access_log.log_personal_data_access(tx, tx.actor.subject, access.RESULT)
+    rows = store.list_certificates(tx.session, tx.ciphers.results, tx.actor.subject, before, size + 1)
+    day = filing_day(tx.now)
+    shown = page(
+        rows,
+        size,
+        key=lambda row: row[0].id,
+        view=lambda row: _view(tx, *row, day),
+    )
+    return shown | {"to_fetch": _to_fetch(tx) if before is None else []}
+
+
+def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
+    item = tx.item(result.item, result.item_version)
+    view = result_view(result, content, item, day, issuer_in(tx, result, item))
+    return view | {"renewable_from": None, "may_renew": False} if tx.catalogue.is_closed(result.item) else view
+
+
+def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
+    waiting = cases.load_cases(tx.session, store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD)).values()
+    newest = sorted(waiting, key=lambda case: case.number, reverse=True)
+    offered = [(case, tx.item(case.item, case.item_version)) for case in newest]
+    shown = [(case, item) for case, item in offered if "counter" in item.procedure.delivery]
+    named = list_named(tx, [case.number for case, _ in shown])
+    return [to_fetch_view(case, item, tx.places) | {"named": named.get(case.number)} for case, item in shown]
+
+
+def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
+    """Return one certificate of the reader, by its own number. Raise `NotFound`."""
+    result, content = require_own(tx, number)
+    access_log.log_personal_data_access(tx, result.holder, access.RESULT)
+    item = tx.item(result.item, result.item_version)
+    return _view(tx, result, content, filing_day(tx.now)) | {
+        "photo": shown_photo(tx, result, item),
+        "amendments": amendments_of(tx.catalogue, item),
+    }
+
+
+def may_renew(tx: Transaction, result: Result) -> bool:
+    """Return whether the holder may renew the certificate today."""
+    declared = tx.item(result.item, result.item_version).description.get("result", {})
+    day = domain.renewable_from(result, declared)
+    return day is not None and day <= filing_day(tx.now)
+
+
+def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | ServiceError:
+    """Return what anybody with the code of a result may know about it, or an error.
+
+    The caller raises the error after the commit, because the failed attempt must be counted.
+    """
+    buckets = keys.of_ip()
+    exceeded = rate_limits.take(tx.session, buckets, tx.now)
+    if exceeded:
+        return too_many(exceeded)
+    found = store.find_by_code(tx.session, tx.ciphers.results, store.hash_code(str(code)))
+    if found is None:
+        return NotFound("result")
+    rate_limits.refund(tx.session, buckets)
+    result, content = found
+    item = tx.item(result.item, result.item_version)
+    documents = store.list_documents(tx.session, result.id, MAX_SHOWN)
+    return verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)

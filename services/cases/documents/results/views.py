@@ -1,0 +1,203 @@
+"""Results as plain JSON: for readers of the case, for the printed document, and for anybody with the code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict
+from datetime import date, datetime
+from typing import Any, Final
+
+from contracts.actors import is_company
+from contracts.questions import decimals
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
+from services.cases.city.cross_region.city_directory import Places
+from services.cases.city.cross_region.contacts import contacts_of_case
+from services.cases.city.cross_region.issuing_authority import Issuer
+from services.cases.core.views import time_view
+from services.cases.documents.results import domain, identity_document_labels, money_format
+from services.cases.documents.results.domain import Content, Result
+from services.cases.rules.workflow.case import Case
+
+_REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
+_GRANT: Final = {"zh-Hans": "准予办理决定书", "zh-Hant": "准予辦理決定書", "en": "Decision: granted"}
+
+
+def result_view(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
+    """Return the result for readers of the case. `day` is today's date in the region."""
+    granted = granted_in(item.description)
+    renewable = domain.renewable_from(result, item.description.get("result", {}))
+    return _public(result, item, day, issuer) | {
+        "fields": _fields(content, item),
+        "granted": {name: value for name, value in content.fields.items() if name in granted},
+        "renewable_from": renewable.isoformat() if renewable else None,
+        "may_renew": renewable is not None and day >= renewable,
+        "end_reason": result.end_reason,
+        "result": result.id,
+        "case": result.number,
+        "item": result.item,
+        "item_version": result.item_version,
+        "paper": result.paper,
+        "named": content.named,
+        "code": content.code,
+        "reason": _reason(result, content),
+        **_company_view(result, content, item),
+    }
+
+
+def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Issuer) -> dict[str, Any]:
+    """Return the content of the printed document in every language, of which the gateway chooses one.
+
+    `issuer` has the codes by which a seal service knows the authority.
+    """
+    is_on_paper = not (result.file_sha256 and "download" in item.procedure.delivery)
+    return _public(result, item, result.issued_on, issuer) | {
+        "issuer": asdict(issuer),
+        "result": result.id,
+        "case": result.number,
+        "code": content.code,
+        "reason": _reason(result, content),
+        "legal_basis": item.description.get("legal_basis", {}),
+        "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
+        "fields": _fields(content, item),
+    }
+
+
+def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str, Any]:
+    """Return the data for the title of a result: its form, its name, the name of its item, and whom it is about."""
+    return {
+        "form": result.form,
+        "name": _name(result, item),
+        "item_name": item.name,
+        "fields": _fields(content, item)[:1],
+    }
+
+
+def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+    """Return what the office has granted, in the form of `_fields`."""
+    return [each for each in _fields(content, item) if each["name"] in granted_in(item.description)]
+
+
+def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
+    """Return what a result says, each field with its title, its value, and the labels of its choices. `is_public`
+    returns only what everybody may know."""
+    known = known_in(item.description)
+    return [
+        {
+            "name": name,
+            "title": label_of(item.description, name),
+            "value": money_format.normalized(known[name], value),
+            "format": known[name].get("format", known[name].get("x-kind")),
+            "labels": identity_document_labels.labels_of(name, known, content.fields),
+        }
+        | spelling_of(known[name], value)
+        for name, value in content.fields.items()
+        if name in known and (known[name].get(PUBLIC) or not is_public)
+    ]
+
+
+def spelling_of(field: Mapping[str, Any], value: Any) -> dict[str, Any]:
+    """Return the unit of a number. Several choices become one value with one label, since clients expect no array."""
+    if not isinstance(value, list):
+        return {"unit": unit} if (unit := decimals.units_of(field)) else {}
+    labels, chosen = field.get("x-labels", {}), [*map(str, value)]
+    label = {
+        language: (", " if language == "en" else "、").join(labels.get(each, {}).get(language, each) for each in chosen)
+        for language in field["x-title"]
+    }
+    return {"value": ",".join(chosen), "labels": {**labels, ",".join(chosen): label}}
+
+
+def _reason(result: Result, content: Content) -> str | None:
+    return content.reason if result.form == domain.DECISION else None
+
+
+def verified_view(
+    result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer, documents: Iterable[Any]
+) -> dict[str, Any]:
+    """Return the result for anybody with the code, without the full name and the reason, and only with fields that are
+    public.
+
+    A revocation reason such as "false statement" would harm the holder with everybody who has ever seen the
+    certificate.
+    """
+    return _public(result, item, day, issuer) | {
+        "fields": _fields(content, item, is_public=True),
+        "holder": _company_name(result, content, item) or masked(content.named),
+        "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
+        # a gateway of the previous release reads this field
+        "end_reason": None,
+        **_company_view(result, content, item),
+    }
+
+
+def to_fetch_view(case: Case, item: ServiceItem, places: Places) -> dict[str, Any]:
+    """Return what somebody needs to collect a result on paper: its name, and the halls with their opening hours."""
+    declared: dict[str, Any] = item.description.get("result", {})
+    return {
+        "case": case.number,
+        "name": declared.get("name", item.name),
+        "item_name": item.name,
+        "halls": contacts_of_case(places, case)["halls"],
+    }
+
+
+def download_view(row: Any) -> dict[str, Any]:
+    taken = {"at": time_view(row.at), "channel": row.channel, "actor": row.actor, "language": row.language}
+    return taken | ({"hall": row.hall} if row.hall else {})
+
+
+def masked(name: str | None) -> str | None:
+    """Mask a name: return only the first character: enough to compare with a document, too little to learn the name."""
+    return f"{name[:1]}**" if name else None
+
+
+def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
+    return {
+        "number": result.document_number,
+        "form": result.form,
+        "decision": result.decision,
+        "name": _name(result, item),
+        "item_name": item.name,
+        "department": result.department,
+        # if only the code is known, the gateway finds the name
+        "department_name": issuer.name or {},
+        "issued_on": result.issued_on.isoformat(),
+        "valid_until": result.valid_until.isoformat() if result.valid_until else None,
+        "has_validity": _has_validity(result, item),
+        "status": result.status_on(day),
+        "ended_at": _time(result.ended_at),
+        "file_sha256": result.file_sha256,
+    }
+
+
+def _has_validity(result: Result, item: ServiceItem) -> bool:
+    """Return whether the result says how long it is valid. A statement of a payment or an entry in a register states
+    what has happened, so it is not "valid indefinitely"."""
+    if result.form != domain.CERTIFICATE:
+        return False
+    return result.valid_until is not None or item.description["result"]["form"] not in ("payment", "record")
+
+
+def _name(result: Result, item: ServiceItem) -> dict[str, str]:
+    if result.form == domain.CERTIFICATE:
+        name: dict[str, str] = item.description["result"]["name"]
+        return name
+    return _GRANT if result.decision == "approved" else _REFUSAL
+
+
+def _time(at: datetime | None) -> str | None:
+    return time_view(at) if at else None
+
+
+def _company_view(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
+    return {"company_name": name} if (name := _company_name(result, content, item)) else {}
+
+
+def _company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
+    """Return the name of the company that holds the result. Unlike a person's, it is public."""
+    if not is_company(result.holder):
+        return None
+    stated = applicant_facts.of_answers(applicant_facts.CERTIFICATE, item.description["form"], content.fields)
+    return stated.facts.get(applicant_facts.COMPANY_NAME)

@@ -1,0 +1,1 @@
+"""From draft to case: drafts, eligibility, joint applications, and submission."""

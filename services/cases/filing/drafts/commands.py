@@ -1,0 +1,303 @@
+"""The use cases of drafts. Each function does its work in one transaction."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from chassis.db import job_scheduler
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
+from chassis.domain.case_responses import DraftView, SavedDraft
+from chassis.messaging import outbox
+from contracts import access
+from contracts.actors import SYSTEM, Actor
+from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
+from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
+from services.cases.catalogue.applicant_facts import SOURCES
+from services.cases.core import access_log, draft_access, handler_id_masking
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.draft_cleanup import end_of_drafts
+from services.cases.documents.prefilling.queries import known_answers
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts.changes import require_object, require_within_limits, split
+from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
+from services.cases.filing.drafts.views import draft_view, saved_view
+from services.cases.rules import validation
+from services.cases.rules.workflow import roles
+
+EXPIRY_CHECK = "draft.look-after"
+"""The name of the scheduled event that reminds of a draft and later deletes it."""
+
+_SAVE = re.compile(r"([A-Za-z0-9_-]{1,64})(?:\.([0-9]{1,15}))?")
+
+
+def save_draft(
+    tx: Transaction,
+    draft_id: str,
+    item: str | None,
+    changes: object,
+    base: int | None,
+    *,
+    is_strict: bool = False,
+    sources: Mapping[str, str] | None = None,
+    save: object = None,
+) -> SavedDraft:
+    """Save changed answers in a draft, in their canonical spelling.
+
+    `base` is the revision of the draft that the sender knew; 0 begins a new draft. Without `base`, the changes apply to
+    the current revision. If others have changed the draft since `base`, the changes of both are merged by field. With
+    `is_strict`, `DraftChanged` is raised in this case, and nothing is saved.
+
+    The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
+    that no person has typed to the source of their value, one of `catalogue.facts.SOURCES`.
+
+    `save` is the id of this save (`domain.SaveId`), if the sender gives it one.
+    """
+    applicant = roles.applicant_of(tx.actor)
+    values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
+    before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
+    draft = before or _begin(tx, draft_id, item, base)
+    _require_mine(tx.actor, draft)
+    offered = tx.item(draft.item, draft.item_version)
+    validator = offered.validator
+    if masked := handler_id_masking.masked_fields(tx, offered):
+        # a page that is out of date sends the number that was there before
+        for stored in (draft.answers, {name: entry.before for name, entry in draft.entries.items()}):
+            values = handler_id_masking.unmask(masked, values, stored)
+    known = draft.revision if base is None else base
+    values = split(values, validator, draft, known, save_id)
+    if is_strict and domain.has_unseen_changes(draft, known, save_id):
+        raise DraftChanged(draft.id, draft.revision)
+    merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
+    require_within_limits(merge.draft, draft, validator)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
+    _persist(tx, merge.draft, before)
+    return saved_view(merge, tx, known, require_object(changes))
+
+
+def begin_draft(
+    tx: Transaction,
+    draft_id: str,
+    item: str,
+    account: Mapping[str, Any] | None,
+    form: object = None,
+    *,
+    is_ahead: bool = False,
+    save: object = None,
+) -> SavedDraft:
+    """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
+
+    `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
+    With `is_ahead`, fields are filled in even if the form will only show them after other answers.
+    """
+    roles.require_registered(account)
+    given = require_object(form or {})
+    found = known_answers(tx, item, account, given, is_ahead=is_ahead)
+    answers = {name: value for name, (value, _) in found.items()}
+    sources = {name: source for name, (_, source) in found.items()}
+    return save_draft(tx, draft_id, item, answers | given, 0, sources=sources, save=save)
+
+
+def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None) -> Draft:
+    applicant = roles.applicant_of(tx.actor)
+    if item is None:
+        raise NotFound("draft", draft_id)
+    roles.require_mandate_for(tx.actor, item)
+    offered = tx.catalogue.get_online(item)
+    roles.require_audience(applicant, offered.description["audience"])
+    known = draft_access.require_id(draft_id)
+    draft_count = store.lock_and_count(tx.session, known, applicant.subject)
+    if base != 0 or store.is_filed(tx.session, known, applicant.subject):
+        # the draft was deleted or filed elsewhere, and a late request must not bring it back
+        raise NotFound("draft", known)
+    max_drafts = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
+    if draft_count >= max_drafts:
+        raise TooManyDrafts(max_drafts)
+    return domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
+
+
+def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
+    if before is not None:
+        if draft is not before:
+            store.update(tx.session, tx.ciphers.drafts, draft)
+        return
+    if not store.insert(tx.session, tx.ciphers.drafts, draft):
+        # the id is another person's draft, or a second browser tab has just begun the same draft
+        raise NotFound("draft", draft.id)
+    _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+
+
+def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
+    """Move the draft to the published version of its form. Answers that fit are kept; the others are listed.
+
+    The result shows the answers, so the access is logged, as in `get_draft`.
+    """
+    draft = require_draft(tx, draft_id)
+    offered = tx.catalogue.get_online(draft.item)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
+    if offered.version != draft.item_version:
+        before = tx.item(draft.item, draft.item_version).form
+        draft = domain.carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
+        store.update(tx.session, tx.ciphers.drafts, draft)
+    return draft_view(draft, tx)
+
+
+def delete_draft(tx: Transaction, draft_id: str) -> None:
+    draft = require_draft(tx, draft_id)
+    _delete(tx.session, draft.id, draft.applicant)
+
+
+def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
+    """Return the draft and lock it for this transaction. Return None if it was filed, was deleted or never existed."""
+    draft = store.lock(tx.session, tx.ciphers.drafts, draft_id, roles.applicant_of(tx.actor).subject)
+    if draft is not None:
+        _require_mine(tx.actor, draft)
+    return draft
+
+
+def require_draft(tx: Transaction, draft_id: str) -> Draft:
+    """Lock the draft for this transaction and return it. Raise `NotFound` if there is none."""
+    # raise the error for actors who cannot have drafts first, so that it does not depend on the id
+    roles.applicant_of(tx.actor)
+    draft = lock_draft(tx, draft_access.require_id(draft_id))
+    if draft is None:
+        raise NotFound("draft", draft_id)
+    return draft
+
+
+def lock_application(
+    tx: Transaction,
+    draft_id: str,
+    *,
+    revision: int | None,
+    declarations: object,
+    consents: Sequence[str] | None,
+    seen: Sequence[str],
+) -> Application | None:
+    """Lock a draft to file it, and return it as an application with the answers that the form still asks for.
+
+    Return None if the draft was filed, was deleted or never existed. `revision` is the one that the applicant has
+    checked. Raise `DraftChanged` if there is a newer one.
+    """
+    draft = lock_draft(tx, draft_id)
+    if draft is None:
+        return None
+    if revision is not None and revision != draft.revision:
+        raise DraftChanged(draft.id, draft.revision)
+    answers = validation.only_asked(draft.form, tx.item(draft.item, draft.item_version).validator)
+    return Application(
+        item=draft.item,
+        form=answers,
+        idempotency_key=draft.id,
+        item_version=draft.item_version,
+        consents=consents or None,
+        declarations=declarations,
+        draft=draft.id,
+        seen=seen,
+    )
+
+
+def require_revision(session: Session, draft: str, applicant: str, revision: int) -> None:
+    """Lock the draft for this transaction. Raise `DraftChanged` if it is newer than `revision`."""
+    current = store.lock_revision(session, draft, applicant)
+    if current not in (None, revision):
+        raise DraftChanged(draft, current)
+
+
+def hold_draft(session: Session, key: str | None, applicant: str) -> str | None:
+    """Lock the draft whose id is the idempotency key `key`, and return its id. Return None if there is no such draft.
+
+    Most filings have no draft and need no lock. The lock order is: first the draft, then the case, then the files. A
+    transaction that has already locked the draft's row must not call this, because this function locks the draft's id
+    before the row.
+    """
+    known = draft_access.parse_id(key)
+    return known if known is not None and draft_access.hold(session, known, applicant) else None
+
+
+def file_draft(session: Session, draft: str | None, applicant: str, item: str) -> None:
+    """Delete the draft after it was filed, if there is one.
+
+    A retry still finds the case, because the draft's id is the idempotency key of the filing. A draft of another item
+    stays even if the key is the same, because the sender may have a mandate for this item only.
+    """
+    if draft is not None:
+        _delete(session, draft, applicant, item)
+
+
+def check_expiry(tx: Transaction, due: Due) -> None:
+    """Remind the owner of a draft that expires soon, or delete an expired one and notify them."""
+    draft = store.lock(tx.session, tx.ciphers.drafts, due.data["draft"], due.data["applicant"])
+    if draft is None:
+        return
+    if tx.now >= draft.expires_at:
+        _delete(tx.session, draft.id, draft.applicant)
+        _notify(tx, draft, DraftExpired)
+    elif tx.now >= draft.expires_at - REMINDED_BEFORE:
+        _notify(tx, draft, DraftExpiring)
+        _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at)
+    else:
+        _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+
+
+def notify_of_withdrawal(session: Session, item: str, successor: str | None, now: datetime) -> int:
+    """Notify each person who has drafts of a withdrawn item once, and return how many they are."""
+    owners = [each for each in store.list_owners(session, item, now) if not roles.is_filer(each[0])]
+    for applicant, draft in owners:
+        notice = DraftItemWithdrawn(str(uuid.uuid4()), draft, item, applicant, successor or "-")
+        outbox.add(session, notice, sequence=1, actor=SYSTEM)
+    return len(owners)
+
+
+def schedule_expiry_after_merge(session: Session, draft_id: str, applicant: str, expires_at: datetime) -> None:
+    """Schedule the reminder and the deletion of a draft that has moved to another account of the same person."""
+    _schedule_expiry_check(session, draft_id, applicant, expires_at - REMINDED_BEFORE)
+
+
+def _delete(session: Session, draft_id: str, applicant: str, item: str | None = None) -> None:
+    """Delete the draft and the evidence that registries gave for it."""
+    end_of_drafts(session, applicant, draft_id, item)
+    store.delete(session, draft_id, applicant, item)
+
+
+def _notify(tx: Transaction, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
+    """Notify the person about their draft. A partner is no person, and has no inbox. Both messages invite to apply, so
+    there are none about a closed item."""
+    if roles.is_filer(draft.applicant) or tx.catalogue.is_closed(draft.item):
+        return
+    notice = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
+    outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)
+
+
+def _schedule_expiry_check(session: Session, draft_id: str, applicant: str, at: datetime) -> None:
+    # the time is part of the key, because the row of the running event is deleted after its handler and the new row
+    # must stay
+    key = f"{draft_id} {at.isoformat()}"
+    job_scheduler.at(session, at, EXPIRY_CHECK, key, {"draft": draft_id, "applicant": applicant})
+
+
+def _require_mine(actor: Actor, draft: Draft) -> None:
+    if not draft_access.may_access(actor, draft.item):
+        raise NotFound("draft", draft.id)
+
+
+def _require_save(save: object) -> SaveId | None:
+    """Return the id of a save. It names the open form, and after a dot it may have a number that rises with each save
+    of this form. Raise `InvalidInput` for any other text."""
+    if save is None:
+        return None
+    found = _SAVE.fullmatch(save) if isinstance(save, str) else None
+    if found is None:
+        raise InvalidInput([validation.field_error("/save", "pattern", _SAVE.pattern)])
+    return SaveId(found[1], int(found[2]) if found[2] else None)
+
+
+def _require_sources(sources: Mapping[str, str]) -> Mapping[str, str]:
+    if not set(SOURCES).issuperset(sources.values()):
+        raise InvalidInput([validation.field_error("/sources", "enum", list(SOURCES))])
+    return sources

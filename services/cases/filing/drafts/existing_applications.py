@@ -1,0 +1,85 @@
+"""Lists a person's open applications and valid results for a service item. People are warned before they apply again,
+because an office could otherwise issue the same thing twice."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from chassis.db.prepared_statements import Prepared
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.beneficiary_name import named
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow.renewal import is_renewable
+from services.cases.rules.workflow.states import OPEN
+
+MAX_LISTED: Final = 5
+
+_LASTING: Final = ("certificate", "record")
+"""The forms of results that people have for some time. A payment or a decision is over at once."""
+
+_OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
+# the second part has the parts of joint cases that wait for another part, unless that has ended without an approval
+_LIST: Final = Prepared(
+    "existing",
+    f"""
+    SELECT c.number, c.item, c.joint, c.status, c.submitted_at, r.valid_until, {named("c")} AS named
+    FROM cases c LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
+    WHERE c.applicant = :applicant AND c.item = ANY (CAST(:items AS text[])) AND (
+        c.status IN ({_OPEN}) OR c.decision = 'approved' AND c.item = ANY (CAST(:lasting AS text[]))
+        AND r.number IS NOT NULL AND (r.valid_until IS NULL OR r.valid_until >= CAST(:today AS date))
+    )
+    UNION ALL
+    SELECT NULL, p.item, j.number, 'waiting', j.submitted_at, NULL, {named("p", "j")}
+    FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
+    WHERE j.applicant = :applicant AND p.item = ANY (CAST(:items AS text[])) AND p.form IS NOT NULL AND NOT EXISTS (
+        SELECT FROM joint_parts need LEFT JOIN cases ON cases.number = need.number
+        WHERE need.joint = p.joint AND need.item = ANY (p.needs)
+            AND (need.withdrawn_at IS NOT NULL
+                OR cases.status NOT IN ({_OPEN}) AND cases.decision IS DISTINCT FROM 'approved')
+    )
+    ORDER BY submitted_at DESC, number DESC NULLS LAST, joint DESC, item LIMIT {MAX_LISTED}
+    """,  # noqa: S608 - the names are our own
+)
+
+
+def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
+    """List the applicant's open applications for an item, and their results that are valid, the newest first. For a
+    joint item, these are the ones for its parts. A result that may be renewed is left out, since applying again is then
+    right. Those for the same service in another district have its `region_name`.
+
+    `number` is None for a part of a joint case that has not begun. An agent learns only of what their mandate covers.
+    """
+    own = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
+    items = [sibling for code in own for sibling in district_selection.codes_of(tx.catalogue, code)]
+    lasting = [code for code in items if _is_lasting(tx, code)]
+    mandate, today = tx.actor.mandate, filing_day(tx.now)
+    params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
+    params["named_by"] = tx.catalogue.named_by
+    return [
+        {
+            "number": row.number,
+            "joint": row.joint,
+            "item_name": tx.catalogue.name_of(row.item),
+            **({} if row.item in own else {"region_name": tx.places.name_of(tx.catalogue.get(row.item).region)}),
+            "named": row.named,
+            "is_open": row.status in (*OPEN, "waiting"),
+            "submitted_at": time_view(row.submitted_at),
+            "valid_until": row.valid_until.isoformat() if row.valid_until else None,
+        }
+        for row in _LIST.execute(tx.session, params)
+        if (mandate is None or mandate.covers(row.item, row.number))
+        and not is_renewable(row.valid_until, _result_of(tx, row.item), today)
+    ]
+
+
+def _is_lasting(tx: Transaction, code: str) -> bool:
+    return _result_of(tx, code).get("form") in _LASTING
+
+
+def _result_of(tx: Transaction, code: str) -> Mapping[str, Any]:
+    found: Mapping[str, Any] = tx.catalogue.get(code).description.get("result", {}) if code in tx.catalogue else {}
+    return found

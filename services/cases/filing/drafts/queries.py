@@ -1,0 +1,117 @@
+"""Queries about drafts."""
+
+from __future__ import annotations
+
+from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
+from contracts import access
+from contracts.errors import NotFound
+from contracts.questions import conditional_documents
+from contracts.regions import is_within
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.blank_forms import with_blank_forms
+from services.cases.catalogue.fees import costs_of
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import access_log, draft_access
+from services.cases.core.duplicate_claims.queries import list_typed
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import joint_documents
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.declarations.domain import described
+from services.cases.documents.evidence import domain, fetchable_documents
+from services.cases.documents.evidence.views import fetched_in
+from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.requirements import queries as document_queries
+from services.cases.documents.requirements.views import documents_view
+from services.cases.filing.drafts import evidence, store
+from services.cases.filing.drafts.already_filed import not_found
+from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
+from services.cases.filing.drafts.existing_applications import list_existing
+from services.cases.filing.drafts.views import draft_view, listed_view, named_in
+from services.cases.filing.eligibility.views import unmet_conditions_in
+from services.cases.rules import validation
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.states import CLERK, COUNTER, SUBMITTED
+
+
+def list_drafts(tx: Transaction, item: str | None = None) -> DraftList:
+    """List all drafts, the last changed first. There is no pagination, because there are at most `MAX_DRAFTS`."""
+    applicant = roles.applicant_of(tx.actor)
+    limit = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
+    rows = store.list_of(tx.session, applicant.subject, item, tx.now, limit)
+    mine: list[DraftRow] = [
+        {**listed_view(row, tx), "named": named_in(tx, row.id, row.item, bytes(row.content))}
+        for row in rows
+        if draft_access.may_access(tx.actor, row.item)
+    ]
+    return {"items": mine, "next": None}
+
+
+def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
+    """Return the draft with the version of its item with which it was begun, and the validation errors (`faults`) of
+    its answers.
+
+    `registers` are the documents that registries can give for it (`drafts.evidence`). `hindrances` are the conditions
+    that its answers do not meet. `costs` are the fees (`catalogue.costs`). The access is logged if the reader is not
+    the applicant.
+
+    Only clerks get `existing` and `repeats`. `existing` has the person's open applications and valid results for the
+    item, because a clerk skips the page that shows them. `repeats` are cases that have the same answers.
+    `may_accept` says whether the reader is a clerk who may accept the case as soon as it is filed.
+    """
+    draft = load_draft(tx, draft_id)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
+    item = tx.item(draft.item, draft.item_version)
+    answers = validation.only_asked(draft.form, item.validator)
+    description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
+    description = conditional_documents.resolve(description, answers)
+    offered = fetchable_documents.described(tx, description, answers)
+    registry_documents = evidence.list_of_draft(tx, draft, item, offered)
+    settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
+    fetched = [each for each in offered if each["document"] not in settled]
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id)
+    where = {
+        "region_name": tx.places.name_of(item.region),
+        **district_selection.choice_view(tx.catalogue, item.code, tx.places.name_of),
+    }
+    return {
+        "draft": draft_view(draft, tx),
+        "item": described(description | where | ({"fetched": fetched} if fetched else {})),
+        "documents": documents_view(
+            description,
+            files,
+            fetched=fetched_in(registry_documents),
+            is_identified=is_identified(tx, item, answers, draft.sources),
+        ),
+        "faults": validation.errors_in(answers, item.validator),
+        "registers": registry_documents,
+        "hindrances": unmet_conditions_in(tx, item, answers),
+        "costs": costs_of(tx.catalogue, item, answers),
+        "existing": list_existing(tx, item) if tx.actor.channel == COUNTER else [],
+        "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
+        "may_accept": roles.is_clerk_at_counter(tx.actor) and _can_accept_at_counter(tx, item),
+    }
+
+
+def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
+    """Return the documents that the answers of a draft, a case or a joint case ask for."""
+    return document_queries.list_documents(tx, target, purpose, lambda draft: load_draft(tx, draft).form)
+
+
+def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:
+    """Return whether the hall is in the region that decides, and a new case begins in a step in which clerks accept.
+
+    This only decides what the form offers. `workflow.permissions` checks the action itself.
+    """
+    region, procedure = tx.places.region_of(tx.actor.counter), item.procedure
+    is_local = region is None or is_within(region, item.region)
+    return is_local and procedure.allows(procedure.first, SUBMITTED, "accept", CLERK)
+
+
+def load_draft(tx: Transaction, draft_id: str) -> Draft:
+    applicant, known = roles.applicant_of(tx.actor), draft_access.require_id(draft_id)
+    draft = store.load(tx.session, tx.ciphers.drafts, known, applicant.subject)
+    if draft is None:
+        raise not_found(tx, known)
+    if not draft_access.may_access(tx.actor, draft.item):
+        raise NotFound("draft", draft_id)
+    return draft

@@ -1,0 +1,131 @@
+"""Renews a certificate: begins a draft of the same item with the earlier answers, so that only changes have to be
+typed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import count
+from typing import Any, Final
+
+from contracts import access
+from contracts.errors import ActionNotAllowed
+from contracts.questions import Question
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import access_log
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.domain import CLEAN, documents_of
+from services.cases.documents.attachments.views import to_check_view
+from services.cases.documents.prefilling.form_fill import Answers, fill
+from services.cases.documents.results import store as results
+from services.cases.documents.results.access import require_own
+from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.queries import may_renew
+from services.cases.filing.drafts import store as draft_store
+from services.cases.filing.drafts.commands import save_draft
+from services.cases.filing.drafts.domain import fits
+from services.cases.rules.workflow import renewal
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import ENDED
+
+_OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_facts.MAIL)
+"""Facts about a person that often change. For these facts, the account is more up to date than an old certificate."""
+
+
+def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Begin a draft that renews a certificate of the actor, and return `{"draft", "case", "files"}`.
+
+    `files` are the files of the earlier case. The gateway attaches them to the new draft. A repeated request returns
+    the same draft. If that draft was filed, `case` is the number of its case, and no new draft begins unless the case
+    has ended without an approval, or its certificate was revoked.
+
+    `account` is the response of `identity.get_known_facts`. Raise `NotFound`, `ActionNotAllowed` if the certificate may
+    not be renewed today, `ItemNotOnline` or `TooManyDrafts`.
+    """
+    result, content = require_own(tx, number)
+    _require_renewable(tx, result)
+    offered = tx.catalogue.get_online(result.item)
+    access_log.log_personal_data_access(tx, result.holder, access.RESULT)
+    draft_store.lock_applicant(tx.session, result.holder)
+    draft, filed = _draft_of(tx, result)
+    if filed is not None:
+        return {"draft": None, "case": filed.number, "files": []}
+    if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
+        return {"draft": draft, "case": None, "files": []}
+    found = _answers(tx, offered, result, content, account or {})
+    answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
+    save_draft(tx, draft, offered.code, answers, 0, sources=sources)
+    return {"draft": draft, "case": None, "files": _files(tx, offered, result, answers)}
+
+
+def _require_renewable(tx: Transaction, result: Result) -> None:
+    if not may_renew(tx, result):
+        raise ActionNotAllowed("renew_certificate", result.status)
+
+
+def _draft_of(tx: Transaction, result: Result) -> tuple[str, Case | None]:
+    """Return the id of the draft that renews this certificate, and the case that was filed with it.
+
+    The id is derived from the certificate, so that pressing the button twice begins only one draft. After a renewal
+    that ended without an approval, or whose certificate was revoked, the next renewal gets another id.
+    """
+    for attempt in count():
+        draft = renewal.draft_of(result.id, attempt)
+        found = cases.load_filed(tx.session, result.holder, draft)
+        filed = found[0] if found else None
+        if filed is None or filed.status not in ENDED:
+            return draft, filed
+        if filed.decision == "approved" and not results.is_over(tx.session, filed.number):
+            return draft, filed
+    raise AssertionError
+
+
+def _answers(
+    tx: Transaction, offered: ServiceItem, result: Result, content: Content, account: Mapping[str, Any]
+) -> Answers:
+    """Return the earlier answers that today's form still asks for. Newer facts from the account replace them."""
+    form: dict[str, Any] = offered.description["form"]
+    answered = cases.load_form(tx.session, result.number)
+    before = tx.item(result.item, result.item_version).form
+    found: Answers = {
+        name: (value, applicant_facts.CERTIFICATE if name in content.fields else applicant_facts.CASE)
+        for name, value in _fitting(answered, offered.form.questions, before.questions).items()
+    }
+    own = list(applicant_facts.of_account(account))
+    if tx.actor.is_company:
+        # another handler may have filled in the earlier form
+        marks = {name: field.get(applicant_facts.MARK) for name, field in form["properties"].items()}
+        found = {name: each for name, each in found.items() if marks[name] in (None, applicant_facts.SOMEBODY_ELSE)}
+        found |= fill(offered, own, {}, None)
+    elif applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
+        found |= fill(offered, own, {}, _OFTEN_CHANGED)
+    asked = offered.form.asked({name: value for name, (value, _) in found.items()})
+    return {name: (asked[name], source) for name, (_, source) in found.items() if name in asked}
+
+
+def _fitting(
+    answers: Mapping[str, Any], questions: Mapping[str, Question], before: Mapping[str, Question]
+) -> dict[str, Any]:
+    """Return the answers that fit today's questions. Rows keep their ids, and so their files. If there are too many for
+    today's form, none is copied, because nobody might notice that the last ones are missing."""
+    kept = {}
+    for name, value in answers.items():
+        new, old = questions.get(name), before.get(name)
+        if fits(value, new, old):
+            kept[name] = value
+        elif new and old and new.columns and old.columns and len(value) <= new.max_rows:
+            kept[name] = [{"id": row["id"]} | _fitting(row, new.columns, old.columns) for row in value]
+    return kept
+
+
+def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the earlier case's files for documents that the applicant still has to hand in today."""
+    applicable = [each.described for each in offered.form.documents_for(answers)]
+    documents = documents_of(offered.description | {"documents": applicable})
+    return [
+        to_check_view(file, documents[file.document])
+        for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)
+        if file.status == CLEAN and file.document in documents and documents[file.document].source == "applicant"
+    ]

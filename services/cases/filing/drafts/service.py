@@ -1,0 +1,88 @@
+"""The entrypoints of drafts."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
+from chassis.domain.case_responses import DocumentsView, SavedDraft
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due
+from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
+from services.cases.filing.drafts import commands as draft_commands
+from services.cases.filing.drafts import device_handover, evidence, prefill_invalidation, quick_filing, renewal
+from services.cases.filing.drafts import queries as draft_queries
+
+
+class DraftEntrypoints(CasesBase):
+    list_drafts = rpc_of_filer(draft_queries.list_drafts)
+    get_draft = rpc_of_filer(draft_queries.get_draft)
+    list_documents = rpc_of_filer(draft_queries.list_documents)
+    save_draft = rpc_of_filer(prefill_invalidation.save_draft)
+
+    @rpc
+    def list_draft_documents(self, draft: str, account: dict[str, Any] | None) -> DocumentsView:
+        """Return the documents as a filing with this `account` would ask for them (`prefilling.id_card_waiver`)."""
+        with self.transaction(account=account) as tx:
+            return draft_queries.get_draft(tx, draft)["documents"]
+
+    @rpc
+    def begin_draft(
+        self,
+        id: str,  # noqa: A002
+        item: str,
+        account: dict[str, Any] | None,
+        form: dict[str, Any] | None = None,
+        save: str | None = None,
+    ) -> SavedDraft:
+        """Begin a draft that is filled in with what the platform knows (`services.cases.documents.prefilling`)."""
+        with self.transaction() as tx:
+            return draft_commands.begin_draft(tx, id, item, account, form, save=save)
+
+    renew_draft = rpc_of_filer(draft_commands.renew_draft)
+    delete_draft = rpc_of_filer(draft_commands.delete_draft)
+
+    @rpc
+    def consent_for_draft(
+        self,
+        id: str,  # noqa: A002
+        document: str,
+        answers: dict[str, Any] | None = None,
+        id_number: str | None = None,
+    ) -> dict[str, Any]:
+        """Query a registry for a document that can fill in a part of the draft.
+
+        `answers` are saved in the draft first. `id_number` is the applicant's ID number as `identity` has confirmed it.
+        """
+        with self.transaction(id_number) as tx:
+            return evidence.consent(tx, id, document, answers or {})
+
+    decide_for_draft = rpc_in_transaction(evidence.decide)
+
+    @rpc
+    def begin_confirmation(
+        self,
+        id: str,  # noqa: A002
+        item: str,
+        account: dict[str, Any] | None,
+        id_number: str | None,
+        typed: dict[str, Any],
+    ) -> dict[str, Any]:
+        """Begin a draft, and query all registries that can fill in a part of it (`drafts.confirming`).
+
+        `typed` has the answers that the registries need to find the person's documents. `id_number` is the applicant's
+        ID number as `identity` has confirmed it.
+        """
+        with self.transaction(id_number) as tx:
+            return quick_filing.begin(tx, id, item, account, typed)
+
+    fill_in_draft = rpc_in_transaction(quick_filing.fill_in)
+    renew_certificate = rpc_in_transaction(renewal.renew_certificate)
+    hand_over_draft = rpc_in_transaction(device_handover.offer)
+    get_handover = rpc_in_transaction(device_handover.peek)
+    take_over_draft = rpc_in_transaction(device_handover.take)
+
+    @on_due(draft_commands.EXPIRY_CHECK)
+    def on_draft_due(self, session: Session, due: Due) -> None:
+        draft_commands.check_expiry(self.within(session), due)

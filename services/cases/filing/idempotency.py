@@ -1,0 +1,102 @@
+"""Idempotent filing: recognises repeated requests by the idempotency key that the applicant has sent, and by a digest
+of the request.
+
+When a draft is filed, its id is the key. So this module also finds the case that was filed from a draft.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Sequence
+from typing import TypeVar
+
+from contracts.errors import IdempotencyKeyReused, InvalidInput
+from services.cases.core import store as cases
+from services.cases.core.joint_parts import domain as joint_rules
+from services.cases.core.joint_parts import store as joint_cases
+from services.cases.core.joint_parts.domain import JointCase
+from services.cases.core.store import Filing
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import domain as attachment_rules
+from services.cases.documents.declarations.domain import require_codes
+from services.cases.filing.application_payload import Application
+from services.cases.rules import validation
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+AnyCase = TypeVar("AnyCase", Case, JointCase)
+
+_MAX_KEY = 255
+
+
+def require_key(idempotency_key: object) -> str | None:
+    """Return the idempotency key.
+
+    Raise `InvalidInput` for a blank one, because its sender relies on it when they repeat the request.
+    """
+    key = validation.require_text(idempotency_key, "/idempotency_key", _MAX_KEY)
+    if key is None and idempotency_key is not None:
+        raise InvalidInput([validation.field_error("/idempotency_key", "minLength", 1)])
+    return key
+
+
+def digest_of(
+    item: str,
+    canonical: str,
+    documents: Sequence[str] | None,
+    consents: Sequence[str] | None,
+    declarations: Sequence[str],
+) -> bytes:
+    """Return a digest that is equal for equal requests. The version of the item does not count."""
+    request = f"{item}\n{canonical}" + ("" if documents is None else f"\n{sorted(documents)}")
+    request += f"\nconsents {sorted(consents)}" if consents else ""
+    request += f"\ndeclarations {sorted(declarations)}" if declarations else ""
+    return hashlib.sha256(request.encode()).digest()
+
+
+def case_filed_with(tx: Transaction, key: str | None) -> tuple[Case, bytes] | None:
+    """Return the case that the applicant filed with this key, and the digest of that request.
+
+    Return None if there is no such case, or if the actor may not see it.
+    """
+    found = cases.load_filed(tx.session, roles.applicant_of(tx.actor).subject, key) if key else None
+    return found if found and roles.roles_of(tx.actor, found[0]) else None
+
+
+def joint_case_filed_with(tx: Transaction, key: str | None) -> tuple[JointCase, bytes] | None:
+    """Return the joint case that the applicant filed with this key, and the digest of that request.
+
+    Return None if there is no such joint case, or if the actor may not see it.
+    """
+    found = joint_cases.load_filed(tx.session, roles.applicant_of(tx.actor).subject, key) if key else None
+    return found if found and joint_rules.roles_of(tx.actor, found[0], ()) else None
+
+
+def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase, digest: bytes) -> bool:
+    """Return whether `filed` was filed with this same application.
+
+    The application may be invalid by now because its item has changed. Raise `InvalidInput` if it could never have been
+    valid.
+    """
+    validator = tx.item(filed.item, filed.item_version).validator
+    normalized = validation.as_filed(application.form, validator)
+    named, declared = attachment_rules.require_named(application.documents), require_codes(application.declarations)
+    return digest == digest_of(
+        application.item,
+        validation.require_storable(normalized, "/form", validator.max_bytes),
+        named,
+        application.consents,
+        declared,
+    )
+
+
+def require_repeat(filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCase:
+    """Return the case or joint case that was filed before with the idempotency key of this filing.
+
+    Raise `IdempotencyKeyReused` if it was filed with another application.
+    """
+    assert found is not None  # noqa: S101 - it has prevented the insert
+    filed, digest = found
+    if digest != filing.request_digest:
+        raise IdempotencyKeyReused(filing.idempotency_key)
+    return filed

@@ -1,0 +1,130 @@
+"""The use cases of a joint case, and of its parts that have not begun."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any, Final
+
+from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from services.cases.casework import case_actions, joint_case_file
+from services.cases.core import draft_access
+from services.cases.core.joint_parts import domain, store
+from services.cases.core.joint_parts.domain import Part, Progress
+from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling import commands as prefilling
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.idempotency import is_repeat, joint_case_filed_with, require_key
+from services.cases.filing.joint import application_checks
+from services.cases.filing.joint.application_checks import JointFiling
+from services.cases.filing.joint.submission import submit
+from services.cases.rules import validation
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow.roles import applicant_of
+from services.cases.rules.workflow.states import CITIZEN
+
+ACTIONS: Final = ("withdraw", "correct")
+
+
+def submit_joint_case(tx: Transaction, joint_filing: JointFiling, *, is_whole: bool = False) -> dict[str, Any]:
+    """File a checked application for a joint item, and return the joint case with its progress.
+
+    With `is_whole`, documents that are needed only for the acceptance are demanded, too.
+    """
+    joint = submit(tx, joint_filing, is_whole=is_whole)
+    return joint_case_file.whole_view(tx.acting_as(joint_filing.by), joint)
+
+
+def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | None:
+    """Return the joint case that the same application filed before, or None.
+
+    This also works if the application would be refused today because its item has changed.
+    """
+    found = joint_case_filed_with(tx, require_key(application.idempotency_key))
+    return joint_case_file.whole_view(tx, found[0]) if found and is_repeat(tx, application, *found) else None
+
+
+def submit_joint_draft(
+    tx: Transaction,
+    draft_id: str,
+    *,
+    declarations: object = None,
+    consents: Sequence[str] | None = None,
+    seen: Sequence[str] = (),
+    revision: int | None = None,
+    is_whole: bool = True,
+) -> dict[str, Any]:
+    """File the draft of a joint item as it is and delete it. If it was filed already, return its joint case.
+
+    `revision` is the one that the applicant has checked. Raise `DraftChanged` if there is a newer one. `seen` are the
+    documents whose originals the clerk at the counter has seen.
+    """
+    key = draft_access.require_id(draft_id)
+    application = drafts.lock_application(
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+    )
+    if application is None:
+        found = joint_case_filed_with(tx, key)
+        if found is None:
+            raise NotFound("draft", draft_id)
+        return joint_case_file.whole_view(tx, found[0])
+    begun = tx.open_item(application.item, application.item_version)
+    return submit_joint_case(
+        tx, application_checks.prepare(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole
+    )
+
+
+def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | None, form: object) -> dict[str, Any]:
+    """Let the applicant `withdraw` all parts or one, or `correct` the form of a part that has not begun.
+
+    Parts that are decided stay decided. Raise `ActionNotAllowed` if nothing is left to withdraw, or if the part to
+    correct has begun. Its form is then corrected in its own case, when staff request that.
+    """
+    joint = store.lock(tx.session, number) if is_case_number(number) else None
+    parts = store.load_parts(tx.session, number) if joint else []
+    roles = domain.roles_of(tx.actor, joint, parts) if joint else ()
+    if joint is None or not roles:
+        raise NotFound("joint case", number)
+    if action not in ACTIONS:
+        raise InvalidInput([validation.field_error("/action", "enum", list(ACTIONS))])
+    if CITIZEN not in roles:
+        raise NotPermitted(action)
+    chosen = [each for each in parts if part is None or each.item == part]
+    if not chosen or (action == "correct" and part is None):
+        raise InvalidInput([validation.field_error("/part", "enum", [each.item for each in parts])])
+    if action == "correct":
+        (state,) = (each for each in domain.progress(parts) if each.part is chosen[0])
+        _correct(tx, number, state, form, domain.actions_of(parts))
+    else:
+        open_parts = [each for each in chosen if domain.can_withdraw(each)]
+        if not open_parts:
+            states = [each.state for each in domain.progress(parts) if each.part in chosen]
+            raise ActionNotAllowed("withdraw", states[0] if part else "closed", domain.actions_of(parts))
+        _withdraw(tx, number, open_parts)
+    return joint_case_file.whole_view(tx, joint)
+
+
+def _correct(tx: Transaction, number: str, progress: Progress, form: object, actions: list[str]) -> None:
+    part = progress.part
+    if not progress.can_correct:
+        status = part.case.status if part.case else progress.state
+        raise ActionNotAllowed("correct", status, actions)
+    item = tx.item(part.item, part.item_version)
+    form = validation.as_filed(form, item.validator)
+    validation.require_valid(form, item.validator)
+    assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
+    store.save_form(tx.session, number, part.item, form)
+    prefilling.update_mismatches(tx, number, item, form, joint=number)
+    store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)
+
+
+def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
+    # the mandate was checked for the whole joint case, so it covers each part
+    applicant = replace(tx.actor, mandate=None)
+    for part in parts:
+        if part.case is None:
+            store.withdraw(tx.session, number, part.item, tx.now)
+            store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
+        else:
+            case_actions.act_on_case(tx.acting_as(applicant), part.case.number, "withdraw")

@@ -1,0 +1,121 @@
+"""Submits (files) a case, from a checked application or from a draft."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+
+from chassis.domain.case_responses import CaseView
+from contracts.errors import NotFound
+from contracts.questions import conditional_documents
+from services.cases.core import draft_access, store
+from services.cases.core.case_creation import file_case
+from services.cases.core.locking_and_history import require_case
+from services.cases.core.store import Filing
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, unused_view
+from services.cases.documents.attachments import commands as attachments
+from services.cases.documents.declarations import commands as declaration_commands
+from services.cases.documents.evidence import consent
+from services.cases.documents.evidence.unusable_consents import find_unused
+from services.cases.documents.prefilling import commands as prefilling
+from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.requirements import from_registries
+from services.cases.documents.requirements.outstanding_requests import waived_in
+from services.cases.filing.application_checks import prepare_filing
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
+from services.cases.filing.drafts import evidence as draft_evidence
+from services.cases.filing.idempotency import case_filed_with, is_repeat, require_key, require_repeat
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+
+def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revision: int | None = None) -> CaseView:
+    """File the case and fetch the documents that the applicant has consented to.
+
+    A repeated request returns the same case. Raise `InvalidInput` for every missing document that is needed for the
+    filing. With `is_whole`, documents that are needed only for the acceptance are demanded, too.
+
+    `revision` is the one of the draft with the same answers, if there is one. Raise `DraftChanged` if there is a newer
+    one.
+    """
+    roles.require_registered(tx.account)
+    item, draft = filing.item, filing.draft
+    if draft is None and (draft := draft_access.parse_id(filing.idempotency_key)):
+        draft_access.block_creation(tx.session, draft)
+        if revision is not None:
+            drafts.require_revision(tx.session, draft, filing.applicant, revision)
+    form = json.loads(filing.form)
+    if filing.consents or filing.draft:
+        requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
+        unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)
+        filing = replace(filing, unused_consents=unused)
+    if filing.partner is None and is_identified(tx, item, form):
+        filing = replace(filing, is_identified=True)
+    filed = file_case(tx, filing, draft)
+    if filed is None:
+        before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
+        return _filed_before(tx, before)
+    case, draft = filed
+    resolved = conditional_documents.resolve(item.description, form)
+    # move the files before the draft is deleted, because files of a deleted draft belong to nothing
+    attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)
+    if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
+        case = require_case(store.load_case(tx.session, case.number), case.number)
+    case = declaration_commands.declare_with_filing(tx, case, filing)
+    drafts.file_draft(tx.session, draft, filing.applicant, item.code)
+    prefilling.save_mismatches(tx, case.number, item, form)
+    usable = [each for each in filing.consents if each not in filing.unused_consents]
+    fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
+    fetched_codes |= waived_in(case, item.description)
+    attachments.require_documents(
+        tx.session, filing, resolved, number=case.number, is_whole=is_whole, fetched=fetched_codes
+    )
+    if usable:
+        consent.consent_with_filing(tx, case.number, usable)
+        case = require_case(store.load_case(tx.session, case.number), case.number)
+    return {**case_view(case, tx.catalogue), **unused_view({case.number: filing.unused_consents})}
+
+
+def submit_draft(
+    tx: Transaction,
+    draft_id: str,
+    *,
+    declarations: object = None,
+    consents: Sequence[str] | None = None,
+    seen: Sequence[str] = (),
+    revision: int | None = None,
+    is_whole: bool = True,
+) -> CaseView:
+    """File a draft as it is and delete it. If it was filed already, return its case.
+
+    `revision` is the one that the applicant has checked. Raise `DraftChanged` if there is a newer one. `seen` are the
+    documents whose originals the clerk at the counter has seen.
+    """
+    key = draft_access.require_id(draft_id)
+    application = drafts.lock_application(
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+    )
+    if application is None:
+        found = case_filed_with(tx, key)
+        if found is None:
+            raise NotFound("draft", key)
+        return _filed_before(tx, found[0])
+    begun = tx.open_item(application.item, application.item_version)
+    return submit_case(tx, prepare_filing(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole)
+
+
+def find_filed(tx: Transaction, application: Application) -> CaseView | None:
+    """Return the case that the same application filed before.
+
+    This also works if the application would be refused today because its item has changed.
+    """
+    found = case_filed_with(tx, require_key(application.idempotency_key))
+    return _filed_before(tx, found[0]) if found and is_repeat(tx, application, *found) else None
+
+
+def _filed_before(tx: Transaction, case: Case) -> CaseView:
+    unused = store.load_unused_consents(tx.session, case.number)
+    return {**case_view(case, tx.catalogue), **unused_view({case.number: unused})}

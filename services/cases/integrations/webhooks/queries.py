@@ -1,0 +1,147 @@
+"""Queries about webhooks for their owners."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import Any, overload
+
+from chassis.util.pagination import decode, page, require_limit
+from contracts.errors import InvalidInput, NotFound
+from services.cases.core.transaction import Transaction
+from services.cases.integrations.subscriptions import queries as subscriptions
+from services.cases.integrations.subscriptions.domain import WEBHOOK, Subscription
+from services.cases.integrations.webhooks import store
+from services.cases.integrations.webhooks.store import Attempt, Delivery, Webhook
+
+PENDING, DELIVERED, FAILED = "pending", "delivered", "failed"
+STATUSES = {PENDING: ("pending", "requested"), DELIVERED: ("delivered",), FAILED: ("failed",)}
+"""Map each displayed status to the stored ones. `requested` means that the dispatcher has not seen the delivery yet."""
+
+_LATEST_REPLAYS = 5
+_PAGE = 20
+
+ACTIVE, RESTING, DISABLED = "active", "resting", "disabled"
+
+
+def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
+    subscription = require_webhook(tx, name)
+    webhook = store.load(tx.session, subscription.id)
+    if webhook is None:
+        raise NotFound("webhook", name)
+    return {
+        "url": webhook.url,
+        "status": _status(webhook),
+        "failures": webhook.failures,
+        "rests_until": format_time(webhook.rests_until),
+        "disabled_at": format_time(webhook.disabled_at),
+        "former_secret_until": format_time(webhook.former_until),
+        "pending": webhook.pending,
+        "failed": webhook.failed,
+    }
+
+
+def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
+    """Return everything that the page of a subscription shows, in one RPC.
+
+    `cursor` is for further pages of the attempts. `webhook`, `failed` and `attempts` are None if the subscription is
+    not delivered by webhook.
+    """
+    subscription = subscriptions.get_subscription(tx, name)
+    replays = subscriptions.list_replays(tx, name, None, _LATEST_REPLAYS)
+    shown = {"subscription": subscription, "replays": replays["items"]}
+    if subscription["delivery"] != WEBHOOK:
+        return shown | dict.fromkeys(("webhook", "failed", "attempts"))
+    failed = list_deliveries(tx, name, FAILED, None, _PAGE)
+    return shown | {
+        "webhook": get_webhook(tx, name),
+        "failed": failed["items"],
+        "attempts": list_attempts(tx, name, cursor, _PAGE),
+    }
+
+
+def list_attempts(tx: Transaction, name: str, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """List the attempts to deliver events to the webhook, the newest first."""
+    subscription = require_webhook(tx, name)
+    size = require_limit(limit)
+    rows = store.list_attempts(tx.session, subscription.id, _before(cursor), size + 1)
+    return page(rows, size, key=lambda row: str(row.id), view=_attempt_view)
+
+
+def list_deliveries(
+    tx: Transaction, name: str, status: str | None, cursor: str | None, limit: int | None
+) -> dict[str, Any]:
+    """List the deliveries to the webhook, the newest first."""
+    subscription = require_webhook(tx, name)
+    if status is not None and status not in STATUSES:
+        raise InvalidInput([{"pointer": "/status", "rule": "enum", "value": list(STATUSES)}])
+    statuses = STATUSES[status] if status else ()
+    size = require_limit(limit)
+    rows = store.list_deliveries(tx.session, subscription.id, statuses, _before(cursor), size + 1)
+    return page(rows, size, key=lambda row: str(row.id), view=delivery_view)
+
+
+def require_webhook(tx: Transaction, name: str) -> Subscription:
+    """Return the owner's subscription with this name. Raise `NotFound` if it is not delivered by webhook."""
+    subscription = subscriptions.require_visible(tx, name)
+    if subscription.delivery != WEBHOOK:
+        raise NotFound("webhook", name)
+    return subscription
+
+
+def delivery_view(delivery: Delivery) -> dict[str, Any]:
+    return {
+        "id": delivery.id,
+        "event_id": delivery.event_id,
+        "replay": delivery.replay or None,
+        "type": delivery.type,
+        "subject": delivery.subject,
+        "sequence": delivery.sequence,
+        "status": shown_status(delivery.status),
+        "attempts": delivery.attempts,
+        "created_at": format_time(delivery.created_at),
+        "next_attempt_at": format_time(delivery.next_attempt_at),
+        "finished_at": format_time(delivery.finished_at),
+    }
+
+
+def shown_status(stored: str) -> str:
+    return next(status for status, values in STATUSES.items() if stored in values)
+
+
+@overload
+def format_time(at: datetime) -> str: ...
+@overload
+def format_time(at: datetime | None) -> str | None: ...
+def format_time(at: datetime | None) -> str | None:
+    return None if at is None else at.astimezone(UTC).isoformat().replace("+00:00", "Z")
+
+
+def _attempt_view(attempt: Attempt) -> dict[str, Any]:
+    return {
+        "id": attempt.id,
+        "at": format_time(attempt.at),
+        "status_code": attempt.status_code,
+        "error": attempt.error,
+        "milliseconds": attempt.milliseconds,
+        "delivery": attempt.delivery,
+        "delivery_status": shown_status(attempt.status),
+        "next_attempt_at": format_time(attempt.next_attempt_at),
+        "event_id": attempt.event_id,
+        "type": attempt.type,
+        "subject": attempt.subject,
+        "sequence": attempt.sequence,
+    }
+
+
+def _status(webhook: Webhook) -> str:
+    if webhook.disabled_at is not None:
+        return DISABLED
+    return RESTING if webhook.rests_until is not None else ACTIVE
+
+
+def _before(cursor: str | None) -> int:
+    return int(decode(cursor, _is_id) or store.NEWEST)
+
+
+def _is_id(text: str) -> bool:
+    return text.isascii() and text.isdigit() and len(text) < 19

@@ -1,0 +1,24 @@
+"""The entrypoints of webhooks, which deliver the events of subscriptions by HTTP."""
+
+from __future__ import annotations
+
+from chassis.runtime.rpc import rpc
+from services.cases.core.base import rpc_in_transaction
+from services.cases.integrations.subscriptions.service import SubscriptionEntrypoints
+from services.cases.integrations.webhooks import commands, queries
+
+
+class WebhookEntrypoints(SubscriptionEntrypoints):
+    get_subscription_overview = rpc_in_transaction(queries.get_overview)
+    get_webhook = rpc_in_transaction(queries.get_webhook)
+    list_attempts = rpc_in_transaction(queries.list_attempts)
+    list_deliveries = rpc_in_transaction(queries.list_deliveries)
+    retry_delivery = rpc_in_transaction(commands.retry_delivery)
+
+    @rpc
+    def rotate_secret(self, name: str) -> dict[str, str]:
+        with self.transaction() as tx:
+            return commands.rotate_secret(tx, name, self._webhook_cipher())
+
+    resume_webhook = rpc_in_transaction(commands.resume_webhook)
+    send_test = rpc_in_transaction(commands.send_test)

@@ -1,0 +1,144 @@
+"""The states of service items: which can be opened or closed, and why the others cannot."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from math import ceil
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from contracts.actors import Actor
+from contracts.errors import NotPermitted
+from contracts.regions import is_competent
+from contracts.responses.item_opening import DepartmentItem, DepartmentItems, State
+from services.cases.catalogue import store
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import missing_to_open, split_by_region
+from services.cases.core.transaction import Transaction
+from services.cases.item_editing import access
+from services.cases.item_editing import store as drafts
+from services.cases.item_editing.queries import name_of
+from services.cases.item_editing.review import agreements
+from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
+
+PAGE_SIZE: Final = 30
+# the catalogue in memory follows a moment later, and the page after a press must already show the change
+_OPEN = text(
+    "SELECT code FROM published_items JOIN item_versions USING (code, version)"
+    " WHERE code = ANY(:codes) AND content ->> 'online' = 'true'"
+)
+
+
+def can_work_on(actor: Actor, item: ServiceItem) -> bool:
+    return actor.has_role(OFFICER) and is_competent(actor, item.department, item.region)
+
+
+def list_states(session: Session, catalogue: Catalogue, items: Sequence[ServiceItem]) -> list[DepartmentItem]:
+    codes = [item.code for item in items]
+    sources, online = store.load_sources(session, codes), set(session.execute(_OPEN, {"codes": codes}).scalars())
+
+    def state_of(item: ServiceItem, missing: list[str]) -> State:
+        if item.is_withdrawn:
+            return "withdrawn"
+        if item.code not in sources:
+            return "long-form" if item.code in online else "no-source"
+        if item.code in online:
+            return "part" if catalogue.bundle_of(item) else "open"
+        if missing:
+            return "missing-limit"
+        return "no-documents" if item.is_generated and not item.description.get("documents") else "guide"
+
+    def row_of(item: ServiceItem) -> DepartmentItem:
+        source, documents = sources.get(item.code), item.description.get("documents", ())
+        missing = missing_to_open(split_by_region(source)[item.code]) if source else []
+        return {
+            "code": item.code,
+            "name": item.name,
+            "main_item": item.description.get("main_item"),
+            "region": item.region,
+            "state": state_of(item, missing),
+            "missing": missing,
+            "documents": len(documents),
+            "has_forms": any(each.get("is_form") for each in documents),
+        }
+
+    return [row_of(item) for item in sliced(items)]
+
+
+def supervised_items(tx: Transaction, q: str = "") -> list[ServiceItem]:
+    """Return the items of the supervisor's department and region with each word of `q` in their name or code. This
+    search is literal, because "open all" acts on what it finds.
+
+    A supervisor is an officer as well, so each of these items has somebody who can work on its cases.
+    """
+    actor = tx.actor
+    if not actor.has_role(SUPERVISOR) or not actor.has_role(OFFICER) or actor.is_for_another:
+        raise NotPermitted("open_items")
+    return _find(tx, q)
+
+
+def _find(tx: Transaction, q: str) -> list[ServiceItem]:
+    own = (item for item in tx.catalogue.all() if can_work_on(tx.actor, item))
+    return [item for item in own if not q or _has(q, item.code, item.name, item.description.get("main_item", {}))]
+
+
+def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
+    """Officers who are no editors get only what they can review."""
+    if not access.is_officer(tx.actor):
+        raise NotPermitted("edit_items")
+    rows = {row["code"]: row for row in list_states(tx.session, tx.catalogue, _find(tx, q))}
+    for draft in drafts.list_drafts(tx.session, tx.actor.department):
+        name, codes = name_of(draft.name), [code for code in draft.base_versions if code in rows]
+        region = next((each for each in draft.regions if is_competent(tx.actor, tx.actor.department, each)), None)
+        if not draft.base_versions and region and _has(q, draft.code, name):
+            codes = [draft.code]
+            rows[draft.code] = DepartmentItem(
+                code=draft.code,
+                name=name,
+                main_item=None,
+                region=region,
+                state="new",
+                missing=[],
+                documents=0,
+                has_forms=False,
+            )
+        for code in codes:
+            rows[code].update({"draft": draft.status, "draft_code": draft.code})
+    return [row for row in rows.values() if access.is_editor(tx.actor) or row.get("draft") in drafts.IN_REVIEW]
+
+
+def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1) -> DepartmentItems:
+    rows = _rows_with_drafts(tx, q)
+    shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
+    # the order does not depend on the state, so that a row stays where it was pressed
+    shown.sort(
+        key=lambda row: (
+            "draft" not in row,
+            not row["documents"],
+            (row["main_item"] or row["name"])["zh-Hans"],
+            row["code"],
+        )
+    )
+    pages = ceil(len(shown) / PAGE_SIZE)
+    page = max(1, min(page, pages))
+    return {
+        "items": shown[(page - 1) * PAGE_SIZE : page * PAGE_SIZE],
+        "counts": dict(Counter(each for row in rows for each in (row["state"], row.get("draft")) if each)),
+        "page": page,
+        "pages": pages,
+        "bundles": agreements.list_waiting(tx),
+    }
+
+
+def _has(q: str, code: str, *names: Mapping[str, str]) -> bool:
+    searched = _normalized(" ".join((code, *(each for name in names for each in name.values()))))
+    return all(word in searched for word in _normalized(q).split())
+
+
+def _normalized(words: str) -> str:
+    return unicodedata.normalize("NFKC", words).casefold()

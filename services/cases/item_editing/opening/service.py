@@ -1,0 +1,42 @@
+"""The entrypoints with which supervisors open and close service items."""
+
+from __future__ import annotations
+
+import time
+from typing import Final
+
+from chassis.runtime.rpc import rpc
+from contracts.errors import InvalidInput, NotFound
+from contracts.responses.item_opening import ItemsChanged
+from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.item_editing.opening import commands, queries
+from services.cases.rules.validation import field_error
+
+BATCH_SIZE: Final = 100
+"""How many items one RPC changes, so that it ends well within the gateway's timeout on a busy machine."""
+
+
+class OpeningEntrypoints(CasesBase):
+    list_department_items = rpc_in_transaction(queries.list_department_items)
+
+    @rpc
+    def set_items_online(self, online: bool, code: str | None = None, q: str = "") -> ItemsChanged:
+        """Open or close one item, or without a `code` the next batch of all that match `q`."""
+        with self.transaction() as tx:
+            items = [item for item in queries.supervised_items(tx, q) if code in (None, item.code)]
+            if code is not None and not items:
+                raise NotFound("item", code)
+            rows = queries.list_states(tx.session, tx.catalogue, items)
+        states = ("open",) if not online else ("guide", "no-documents") if code else ("guide",)
+        codes = [row["code"] for row in rows if row["state"] in states]
+        try:
+            changed = commands.set_online(self.database, codes[:BATCH_SIZE], self.actor.subject, _yield, online=online)
+        except BrokenCatalogue as broken:
+            raise InvalidInput([field_error("/code", "known", [each.item for each in broken.errors])]) from broken
+        return {"codes": changed, "left": len(codes[BATCH_SIZE:])}
+
+
+def _yield(_done: int, _total: int) -> None:
+    """Let other requests run after each item, because Nameko runs one greenlet at a time."""
+    time.sleep(0)

@@ -1,0 +1,249 @@
+"""Returns what the home page and "my cases" show about a person's own cases. For most people this takes one query."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime, timedelta
+from typing import Any, Final
+
+from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Overview
+from chassis.domain.working_days import day_of
+from contracts.actors import Actor
+from contracts.errors import NotPermitted
+from services.cases.casework import joint_case_file
+from services.cases.casework.progress import store as progress
+from services.cases.casework.progress.views import missing_names
+from services.cases.catalogue import district_selection
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core import draft_access
+from services.cases.core.draft_access import quota_factor_of
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view, promise_view, time_view
+from services.cases.filing.drafts.domain import MAX_DRAFTS
+from services.cases.filing.drafts.views import named_in
+from services.cases.lists.my_cases import domain, store
+from services.cases.lists.my_cases.store import Limits, Row, Scope
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.renewal import MAX_RENEWAL_DAYS, renewal_time
+
+MAX_WAITING: Final = 50
+"""The limit for each kind of thing that waits for the person."""
+FEW_UNDER_WAY: Final = 3
+MAX_UNDER_WAY: Final = 20
+MAX_DONE: Final = 10
+MAX_OFFERS: Final = 4
+
+FETCHED_WITHIN: Final = timedelta(days=180)
+"""A result that was not collected is shown on the home page for this time. After that, it is only shown with its
+case."""
+OFFERED_BEFORE: Final = timedelta(days=90)
+"""The home page offers a renewal this long before the certificate expires."""
+
+
+def get_overview(tx: Transaction, age: int | None, district: str | None = None) -> Overview:
+    """Return `{"waiting", "under_way", "offers"}` for the home page.
+
+    `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`.
+    """
+    whose = whose_of(tx.actor)
+    named = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
+    offered = {sibling for code in named for sibling in district_selection.codes_of(tx.catalogue, code)}
+    found = store.read_overview(tx.session, whose, limits_of(tx, FEW_UNDER_WAY), tx.catalogue.named_by, offered)
+    return {
+        "waiting": _waiting(tx, whose, found),
+        "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
+        "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
+    }
+
+
+def list_by_state(tx: Transaction) -> CasesByState:
+    """Return `{"waiting", "under_way", "done"}` for "my cases".
+
+    A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result.
+    """
+    whose = whose_of(tx.actor)
+    found = store.read_by_state(tx.session, whose, limits_of(tx, MAX_UNDER_WAY), tx.catalogue.named_by, MAX_DONE + 1)
+    results = {
+        row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
+        for row in found["done"]
+    }
+    done = _page(tx, found["done"], MAX_DONE)
+    done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
+    return {
+        "waiting": _waiting(tx, whose, found),
+        "under_way": _page(tx, found["under_way"], MAX_UNDER_WAY),
+        "done": done,
+    }
+
+
+def limits_of(tx: Transaction, under_way: int) -> Limits:
+    """Return the limits for the queries of the overview.
+
+    The queries read one case more than is shown, to find out whether there are more.
+    """
+    today = day_of(tx.now)
+    return Limits(
+        now=tx.now,
+        since=tx.now - FETCHED_WITHIN,
+        today=today,
+        until=today + timedelta(days=MAX_RENEWAL_DAYS),
+        max_waiting=MAX_WAITING,
+        max_drafts=MAX_DRAFTS * quota_factor_of(tx.actor.subject),
+        max_under_way=under_way + 1,
+    )
+
+
+def whose_of(actor: Actor) -> Scope:
+    """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for API clients."""
+    if not actor.subject or roles.is_api_client(actor):
+        raise NotPermitted("get_overview")
+    mandate = actor.mandate
+    return Scope(actor.subject, mandate.all_items, mandate.case) if mandate else Scope(actor.subject)
+
+
+def _is_oneself(actor: Actor) -> bool:
+    return actor.act is None and actor.mandate is None
+
+
+def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> FirstCases:
+    """Return the first `limit` rows, and whether there are more."""
+    shown = [(store.case_of(row), row["named"]) for row in rows[:limit]]
+    views = joint_case_file.brief_views(tx, [case for case, _ in shown])
+    items: list[CaseRow] = [
+        {
+            **case_view(case, tx.catalogue),
+            "named": named,
+            "joint_case": views.get(case.joint or ""),
+            "due": promise_view(case, tx.calendars.of(case.region), tx.now),
+        }
+        for case, named in shown
+    ]
+    return {"items": items, "has_more": len(rows) > limit}
+
+
+def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
+    """Return everything that waits for the person.
+
+    `on` in each entry is the last day, or for a result the day on which it was issued.
+    """
+    waiting = [*_awaited(tx, found), *_ready(tx, found), *begun(tx, found)]
+    if whose.number is None and not whose.items:
+        waiting += [*_unseen(tx, found), *_ending(tx, found)]
+    return domain.in_order(waiting)
+
+
+def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    cases = [(store.case_of(row), row["named"]) for row in found["awaited"]]
+    requests = progress.list_requests(tx.session, [case.number for case, _ in cases])
+    for case, named in cases:
+        item = tx.item(case.item, case.item_version)
+        if case.awaits_applicant:
+            # gateways of the previous release do not know `step`, and show its name as the thing that is missing
+            step = item.awaited_name(case.step, case.status)
+            about = {"number": case.number, "named": named, "missing": [step], "step": step}
+            yield _entry(domain.CORRECT, tx.catalogue, case.item, None, **about)
+            continue
+        if case.status not in states.AWAITING:
+            yield _entry(domain.QUESTION, tx.catalogue, case.item, None, number=case.number, named=named)
+            continue
+        kind = domain.CORRECT if case.status == states.CORRECTION_REQUESTED else domain.SUPPLY
+        on = case.answer_by.isoformat() if case.answer_by else None
+        missing = missing_names(case, item.description, requests.get(case.number, []))
+        yield _entry(kind, tx.catalogue, case.item, on, number=case.number, named=named, missing=missing)
+
+
+def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    for row in found["ready"]:
+        delivery_methods = tx.item(row["item"], row["item_version"]).procedure.delivery
+        # a result that is sent by post does not have to be collected
+        if set(delivery_methods) - {"post"}:
+            extra = {"number": row["number"], "named": row["named"], "ways": list(delivery_methods)}
+            yield _entry(domain.FETCH, tx.catalogue, row["item"], row["issued_on"], **extra)
+
+
+def _unseen(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    for row in found["unseen"]:
+        extra = {"number": row["number"], "named": row["named"], "joint": row["joint"]}
+        yield _entry(domain.EVIDENCE, tx.catalogue, row["item"], None, **extra)
+
+
+def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    for row in found["ending"]:
+        if _can_be_filed(tx.catalogue, row["item"]) and _may_renew(tx, row):
+            yield _certificate(tx, row) | {"kind": domain.RENEW}
+
+
+def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    for row in found["begun"]:
+        if draft_access.may_access(tx.actor, row["item"]):
+            on = day_of(datetime.fromisoformat(row["expires_at"])).isoformat()
+            changed = time_view(datetime.fromisoformat(row["updated_at"]))
+            began = {"draft": row["id"], "channel": row["channel"], "updated_at": changed, "filed_as": row["filed_as"]}
+            began["named"] = named_in(tx, row["id"], row["item"], bytes.fromhex(row["content"]))
+            if tx.catalogue.is_closed(row["item"]):
+                began["is_withdrawn"] = True
+            yield _entry(domain.DRAFT, tx.catalogue, row["item"], on, **began)
+
+
+def _offers(tx: Transaction, age: int | None, found: Row, district: str) -> list[dict[str, Any]]:
+    """Return the items that may be useful for the person, each with the reason. Offers that they have switched off
+    are left out, and so are services that the page already shows, such as one whose result is ready."""
+    shown = [row for part in ("ready", "awaited", "under_way", "begun") for row in found[part]]
+    in_hand = {
+        code for item in {row["item"] for row in shown} for code in district_selection.codes_of(tx.catalogue, item)
+    }
+    declined = {code for row in found["declined"] for code in district_selection.codes_of(tx.catalogue, row["item"])}
+    fitting = (offer for offer in _fitting(tx, age, found, district) if offer["item"] not in in_hand)
+    offers = [*_ending_later(tx, found), *fitting]
+    return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
+
+
+def _ending_later(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
+    """Yield certificates that expire within `OFFERED_BEFORE`, but cannot be renewed yet. `_ending` has those that
+    can."""
+    until = day_of(tx.now) + OFFERED_BEFORE
+    for row in found["ending"]:
+        is_soon = date.fromisoformat(row["valid_until"]) <= until
+        if is_soon and _can_be_filed(tx.catalogue, row["item"]) and not _may_renew(tx, row):
+            yield _certificate(tx, row) | {"why": domain.BY_END}
+
+
+def _fitting(tx: Transaction, age: int | None, found: Row, district: str) -> Iterable[dict[str, Any]]:
+    """Yield items that are offered to people of this age, or to people with an approval of certain other items."""
+    # the latest application for a service counts in all of its districts
+    by_time = sorted(store.taken_of(found).items(), key=lambda each: each[1].filed_at)
+    taken = {sibling: last for code, last in by_time for sibling in district_selection.codes_of(tx.catalogue, code)}
+    for item in district_selection.one_of_each(tx.catalogue, tx.catalogue.offered, district):
+        reason = domain.reason_to_offer(item.code, item.description["offered"], age, taken, day_of(tx.now))
+        if reason is not None:
+            after = {"after_name": tx.catalogue.name_of(reason["after"])} if "after" in reason else {}
+            yield {"item": item.code, "item_name": item.name} | reason | after
+
+
+def _triggers(description: Mapping[str, Any]) -> Sequence[str]:
+    codes: Sequence[str] = description["offered"].get("after", {}).get("items", ())
+    return codes
+
+
+def _may_renew(tx: Transaction, row: Row) -> bool:
+    declared = tx.item(row["item"], row["item_version"]).description.get("result", {})
+    return day_of(tx.now) >= date.fromisoformat(row["valid_until"]) - renewal_time(declared)
+
+
+def _can_be_filed(catalogue: Catalogue, item: str) -> bool:
+    return item in catalogue and catalogue.get(item).is_online
+
+
+def _certificate(tx: Transaction, row: Row) -> dict[str, Any]:
+    name = tx.item(row["item"], row["item_version"]).description.get("result", {}).get("name")
+    view = {"item": row["item"], "item_name": tx.catalogue.name_of(row["item"]), "on": row["valid_until"]}
+    return view | {
+        "name": name,
+        "named": row["named"],
+        "number": row["number"],
+        "certificate": f"{row['number']}-{row['serial']}",
+    }
+
+
+def _entry(kind: str, catalogue: Catalogue, item: str, on: str | None, **more: Any) -> dict[str, Any]:
+    return {"kind": kind, "item": item, "item_name": catalogue.name_of(item), "on": on} | more

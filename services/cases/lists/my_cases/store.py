@@ -1,0 +1,207 @@
+"""The SQL statements of the overview. Each page needs only one, which has a part for each kind of thing.
+
+Each part reads an index of the person's rows, so it stays fast however many rows the table has.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, fields
+from datetime import date, datetime
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from services.cases.core.beneficiary_name import named
+from services.cases.filing.drafts.store import FILED_AS
+from services.cases.lists.my_cases.domain import LastApplication
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import ASKED, AWAITING, AWAITS_APPLICANT, ENDED, OPEN
+
+Row = Mapping[str, Any]
+
+_FIELDS: Final = tuple(field.name for field in fields(Case))
+_COLUMNS: Final = ", ".join(_FIELDS)
+_OF_CASE: Final = ", ".join(f"c.{name}" for name in _FIELDS)
+_NAMED: Final = f"{named()} AS named"
+"""Whom a case is about. Every list of the overview has it."""
+
+
+def _listed(words: Sequence[str]) -> str:
+    return ", ".join(f"'{word}'" for word in words)
+
+
+_IS_OPEN: Final = f"status IN ({_listed(OPEN)})"
+_IS_AWAITED: Final = (
+    f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT} OR question IS NOT DISTINCT FROM '{ASKED}')"
+)
+# an agent with a mandate only sees the item or the case that the mandate covers
+_MINE: Final = (
+    "applicant = :applicant AND (CAST(:covered AS text[]) IS NULL OR item = ANY (:covered))"
+    " AND (CAST(:number AS text) IS NULL OR number = :number)"
+)
+_AWAITED: Final = f"""
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {_IS_AWAITED}
+    ORDER BY answer_by, number LIMIT :max_waiting
+"""  # noqa: S608
+_UNDER_WAY: Final = f"""
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {_IS_AWAITED}
+    ORDER BY due_on, number DESC LIMIT :max_under_way
+"""  # noqa: S608
+_DONE: Final = f"""
+    SELECT {_OF_CASE}, c.named, r.form AS result_form, r.valid_until
+    FROM (SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND status IN ({_listed(ENDED)})
+        ORDER BY number DESC LIMIT :max_done) AS c
+    LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
+    ORDER BY c.number DESC
+"""  # noqa: S608
+_READY: Final = f"""
+    SELECT c.number, c.item, c.item_version, {named("c")} AS named, r.issued_on
+    FROM results r JOIN cases c ON c.number = r.number
+    WHERE r.holder = :applicant AND r.issued_at > :since AND r.status = 'valid' AND r.decision = 'approved'
+        AND c.status = 'closed' AND c.delivered_by IS NULL
+        AND (CAST(:covered AS text[]) IS NULL OR c.item = ANY (:covered))
+        AND (CAST(:number AS text) IS NULL OR c.number = :number)
+    ORDER BY r.issued_at DESC, r.id LIMIT :max_waiting
+"""  # noqa: S608
+# a certificate whose holder has applied again needs no reminder
+_ENDING: Final = f"""
+    SELECT number, serial, item, item_version, valid_until,
+        (SELECT {named()} FROM cases WHERE cases.number = r.number) AS named
+    FROM results r
+    WHERE holder = :applicant AND status = 'valid' AND form = 'certificate' AND valid_until BETWEEN :today AND :until
+        AND NOT EXISTS (SELECT FROM cases c WHERE c.applicant = r.holder AND c.item = r.item AND c.{_IS_OPEN})
+    ORDER BY valid_until, number LIMIT :max_waiting
+"""  # noqa: S608
+_UNSEEN: Final = f"""
+    SELECT e.number, c.item, min(c.joint) AS joint, min({named("c")}) AS named
+    FROM evidence e JOIN cases c ON c.number = e.number
+    WHERE e.applicant = :applicant AND e.status = 'provided' AND c.{_IS_OPEN}
+    GROUP BY e.number, c.item ORDER BY e.number LIMIT :max_waiting
+"""  # noqa: S608
+_BEGUN: Final = f"""
+    SELECT id, item, channel, updated_at, expires_at, encode(content, 'hex') AS content, {FILED_AS}
+    FROM drafts
+    WHERE applicant = :applicant AND expires_at > :now
+    ORDER BY updated_at DESC, id LIMIT :max_drafts
+"""  # noqa: S608
+_TAKEN: Final = f"""
+    SELECT c.item, max(c.submitted_at) AS filed_at, max(r.issued_on) AS granted_on
+    FROM cases c LEFT JOIN results r ON r.number = c.number AND r.status = 'valid' AND r.decision = 'approved'
+    WHERE c.applicant = :applicant AND c.item = ANY (CAST(:offered AS text[]))
+        AND (c.{_IS_OPEN} OR c.decision = 'approved')
+    GROUP BY c.item
+"""  # noqa: S608
+_SWITCHED_OFF: Final = "SELECT item FROM declined_offers WHERE subject = :applicant"
+
+
+def _combine(name: str, **parts: str) -> Prepared:
+    """Return one SQL statement that runs several queries (`parts`).
+
+    Its result is a single row, which has the rows of each query as JSON.
+    """
+    rows = [f"to_json(ARRAY(SELECT each FROM ({part}) AS each)) AS {each}" for each, part in parts.items()]  # noqa: S608
+    return Prepared(name, "SELECT " + ", ".join(rows))
+
+
+_WAITING: Final = {"awaited": _AWAITED, "ready": _READY, "begun": _BEGUN, "unseen": _UNSEEN, "ending": _ENDING}
+_OVERVIEW: Final = _combine("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
+_BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
+
+_DECLINED: Final = text("SELECT item FROM declined_offers WHERE subject = :subject ORDER BY declined_at DESC, item")
+_DECLINE: Final = text(
+    "INSERT INTO declined_offers (subject, item, declined_at) VALUES (:subject, :item, :now) ON CONFLICT DO NOTHING"
+)
+_UNDO_DECLINE: Final = text("DELETE FROM declined_offers WHERE subject = :subject AND item = :item")
+_FORGET: Final = text("DELETE FROM declined_offers WHERE subject = :subject")
+
+
+@dataclass(frozen=True, slots=True)
+class Scope:
+    """The person whose cases are read. For an agent, `items` or `number` limits them to what the mandate covers."""
+
+    applicant: str
+    items: tuple[str, ...] = ()
+    number: str | None = None
+
+    @property
+    def values(self) -> dict[str, object]:
+        return {"applicant": self.applicant, "covered": list(self.items) or None, "number": self.number}
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """Limits what the overview reads: how many rows of each kind, and from which time. The names of the fields are
+    those of the SQL parameters."""
+
+    now: datetime
+    since: datetime
+    """Results that were issued before this time are not shown as waiting."""
+    today: date
+    until: date
+    """Certificates that expire later than this are not read."""
+    max_waiting: int
+    max_drafts: int
+    max_under_way: int
+
+
+def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str, offered: Collection[str]) -> Row:
+    """Return what the home page needs: a map from each part's name to its rows.
+
+    `named_by` is that of the catalogue: cases and drafts have the name of the person whom they are about (`named`).
+    `offered` are the items for which the home page must know whether the person has applied.
+    """
+    return _read(_OVERVIEW, session, whose, limits, named_by=named_by, offered=list(offered))
+
+
+def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, max_done: int) -> Row:
+    """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
+    return _read(_BY_STATE, session, whose, limits, named_by=named_by, max_done=max_done)
+
+
+def _read(statement: Prepared, session: Session, whose: Scope, limits: Limits, **more: Any) -> Row:
+    values = whose.values | {field.name: getattr(limits, field.name) for field in fields(Limits)}
+    return dict(statement.execute(session, values | more).one()._mapping)
+
+
+_PARSED: Final[Mapping[str, Callable[[str], Any]]] = {
+    field.name: datetime.fromisoformat if str(field.type).startswith("datetime") else date.fromisoformat
+    for field in fields(Case)
+    if str(field.type).startswith("date")
+}
+"""The functions that read dates and times of a case, which JSON has as text."""
+
+
+def case_of(row: Row) -> Case:
+    values = {name: row[name] for name in _FIELDS}
+    return Case(**values | {name: parse(row[name]) for name, parse in _PARSED.items() if row[name]})
+
+
+def taken_of(found: Row) -> dict[str, LastApplication]:
+    return {
+        row["item"]: LastApplication(
+            datetime.fromisoformat(row["filed_at"]),
+            date.fromisoformat(row["granted_on"]) if row["granted_on"] else None,
+        )
+        for row in found["taken"]
+    }
+
+
+def list_declined(session: Session, subject: str) -> list[str]:
+    """List the items that the person does not want to be offered, the last refused first."""
+    return list(session.execute(_DECLINED, {"subject": subject}).scalars())
+
+
+def decline(session: Session, subject: str, item: str, now: datetime) -> None:
+    session.execute(_DECLINE, {"subject": subject, "item": item, "now": now})
+
+
+def undo_decline(session: Session, subject: str, item: str) -> None:
+    """Let the item be offered again."""
+    session.execute(_UNDO_DECLINE, {"subject": subject, "item": item})
+
+
+def forget(session: Session, subject: str) -> None:
+    session.execute(_FORGET, {"subject": subject})

@@ -1,0 +1,343 @@
+"""Validation of forms (JSON Schema) and other input. Every error names its field by a JSON pointer."""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import Any
+
+from jsonschema import Draft202012Validator, FormatChecker
+from jsonschema.exceptions import ValidationError
+from jsonschema.validators import extend
+
+from contracts import typed, typed_forms
+from contracts.credit_codes import credit_code
+from contracts.errors import Fault, InvalidInput
+from contracts.id_numbers import is_id_number
+from contracts.identity_documents import recognized
+from contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
+from contracts.telephones import telephone
+from services.cases.rules.answer_validation import broken_rules, has_rules
+from services.cases.rules.answer_validation import is_day as is_day
+
+MAX_BYTES = 65_536
+ROW_BYTES = 2_048
+"""What each row that a form allows adds to its size limit. At most `MAX_ROWS` count, so that it fits a request."""
+MAX_DEPTH = 8
+MAX_ERRORS = 100
+MAX_NOTE = 2_000
+FIRST_YEAR, LAST_YEAR = 1900, 2999
+"""The years that lists and statistics accept. Dates near the last year that Python knows would cause errors in
+calculations."""
+
+_INVISIBLE = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]")
+_CONTROL_CHARACTERS = re.compile("[\x01-\x08\x0b\x0c\x0e-\x1f\x7f\u202a-\u202e\u2066-\u2069]")
+_BREAK = re.compile("[\t\n\r\u0085\u2028\u2029]")
+_UNSTORABLE = re.compile("[\0\ud800-\udfff]")
+
+FORMATS = FormatChecker([])
+
+
+@FORMATS.checks("date")
+def is_iso_day(value: object) -> bool:
+    """Return whether this is a date in the stored format and in a plausible year: `49` typed into a browser arrives
+    as 0049."""
+    return not isinstance(value, str) or typed.day(value) == value
+
+
+@FORMATS.checks("email")
+def is_mail_address(value: object) -> bool:
+    return not isinstance(value, str) or typed.mail_address(value) == value
+
+
+@FORMATS.checks("citizen-id")
+def is_citizen_id(value: object) -> bool:
+    return not isinstance(value, str) or is_id_number(value)
+
+
+@FORMATS.checks("credit-code")
+def is_credit_code(value: object) -> bool:
+    return not isinstance(value, str) or credit_code(value) == value
+
+
+@FORMATS.checks("identity-document")
+def is_identity_document(value: object) -> bool:
+    """Return whether this is the number of any kind of identity document, in its stored spelling."""
+    found = recognized(value) if isinstance(value, str) else None
+    return not isinstance(value, str) or (found is not None and found[1] == value)
+
+
+@FORMATS.checks("telephone")
+def is_telephone(value: object) -> bool:
+    return not isinstance(value, str) or str(telephone(value)) == value
+
+
+@FORMATS.checks("bank-card")
+def is_bank_card(value: object) -> bool:
+    return not isinstance(value, str) or typed.bank_card(value) == value
+
+
+def _matches(_: object, pattern: str, value: object, __: object) -> Iterator[ValidationError]:
+    if isinstance(value, str) and not typed_forms.matches(pattern, value):
+        yield ValidationError(f"does not match {pattern}")
+
+
+def _min_length(_: object, minimum: int, value: object, __: object) -> Iterator[ValidationError]:
+    """Check `minLength` on visible text. Spaces around it and invisible characters do not count."""
+    if isinstance(value, str) and len(_INVISIBLE.sub("", value).strip()) < minimum:
+        yield ValidationError(f"is shorter than {minimum} characters")
+
+
+_check_properties = Draft202012Validator.VALIDATORS["properties"]
+
+
+def _properties(
+    validator: Any, properties: dict[str, Any], value: object, schema: dict[str, Any]
+) -> Iterator[ValidationError]:
+    """Add the check for forbidden characters to `properties` of JSON Schema."""
+    yield from _check_properties(validator, properties, value, schema)
+    if isinstance(value, dict):
+        for name, field in properties.items():
+            if isinstance(field, dict) and _has_forbidden_characters(field, value.get(name)):
+                yield ValidationError("is no text", path=[name], validator="characters", validator_value=True)
+
+
+def _has_forbidden_characters(field: Mapping[str, Any], answer: object) -> bool:
+    """Return whether the answer has control characters, or a line break although the field has only one line.
+
+    They would be printed in certificates.
+    """
+    if not isinstance(answer, str):
+        return False
+    return bool(_CONTROL_CHARACTERS.search(answer) or (typed_forms.is_one_line(field) and _BREAK.search(answer)))
+
+
+def only_asked(form: Mapping[str, Any], validator: FormValidator) -> dict[str, Any]:
+    """Return the form with fresh computed values, and without answers to questions that it no longer asks."""
+    return validator.form.asked(form)
+
+
+SchemaValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped-call]
+    Draft202012Validator, {"minLength": _min_length, "pattern": _matches, "properties": _properties}
+)
+
+
+class FormValidator:
+    """Validates answers by their JSON Schema, and then by the rules of the typed model. `context` has the answers of
+    another form that computed values may read, as `granted` reads the application."""
+
+    def __init__(self, schema: dict[str, Any], context: Mapping[str, Any] | None = None) -> None:
+        self.schema = schema
+        self._context = context or {}
+        self._by_schema = SchemaValidator(schema, format_checker=FORMATS)
+
+    @cached_property
+    def form(self) -> Form:
+        return Form.of({"form": self.schema})
+
+    @cached_property
+    def _with_rules(self) -> Form:
+        return Form({name: each for name, each in self.form.questions.items() if has_rules(each.schema)})
+
+    @cached_property
+    def max_bytes(self) -> int:
+        return MAX_BYTES + ROW_BYTES * min(sum(each.max_rows for each in self.form.groups), MAX_ROWS)
+
+    @cached_property
+    def max_items(self) -> dict[str, int]:
+        """The longest array that each question takes."""
+        return {
+            name: each.max_rows if each.columns else len(each.choices)
+            for name, each in self.form.questions.items()
+            if each.columns or (each.kind == "choices" and each.choices)
+        }
+
+    @cached_property
+    def computes(self) -> bool:
+        return any(each.computed for top in self.form.questions.values() for each in (top, *top.columns.values()))
+
+    def too_long(self, answers: object) -> list[ValidationError]:
+        """Return an error for each array above its limit. This is checked first, because it bounds all other work."""
+        return [
+            ValidationError("is too long", path=[name], validator="maxItems", validator_value=most)
+            for name, most in self.max_items.items()
+            if isinstance(answers, dict) and isinstance(answers.get(name), list) and len(answers[name]) > most
+        ]
+
+    def walk_with_rules(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
+        """Yield each answer that has rules beyond JSON Schema, with its object: its row, or the form."""
+        for each in self._with_rules.walk({**self._context, **answers}):
+            yield each, answers[each.row.group.name][each.row.index] if each.row else answers
+
+    def iter_errors(self, answers: Any) -> Iterator[ValidationError]:
+        if errors := self.too_long(answers):
+            yield from errors
+            return
+        yield from self._by_schema.iter_errors(answers)
+        for answer, siblings in self.walk_with_rules(answers) if isinstance(answers, dict) else ():
+            for path, rule, value in broken_rules(answer, siblings):
+                row = (answer.row.group.name, answer.row.index) if answer.row else ()
+                yield ValidationError(rule, path=[*row, *path], validator=rule, validator_value=value)
+
+    def is_valid(self, answers: Any) -> bool:
+        return next(self.iter_errors(answers), None) is None
+
+
+def compile_schema(schema: dict[str, Any]) -> FormValidator:
+    """Return a validator for this JSON Schema. Raise `jsonschema.SchemaError` if the schema is invalid."""
+    Draft202012Validator.check_schema(schema)
+    return validator(schema)
+
+
+def validator(schema: dict[str, Any]) -> FormValidator:
+    """Return a validator for a schema that was checked before."""
+    return FormValidator(schema)
+
+
+def normalize(form: object, validator: FormValidator) -> Any:
+    """Return the form in its canonical spelling.
+
+    Checks, storage, comparisons and prints use this spelling for all channels.
+    """
+    return typed_forms.as_meant(validator.schema, form)
+
+
+def as_filed(form: object, validator: FormValidator) -> Any:
+    """Return a whole form in its canonical spelling, with row ids and computed values. Many API clients write null or
+    an empty array for a question without an answer, so that is left out."""
+    if not isinstance(form, dict) or validator.too_long(form):
+        return form
+    given = _without_nulls(form)
+    for name in validator.max_items:
+        if given.get(name) == []:
+            del given[name]
+        elif isinstance(given.get(name), list):
+            given[name] = with_row_ids([_without_nulls(each) for each in given[name]])
+    return add_computed(normalize(given, validator), validator)
+
+
+def add_computed(filed: dict[str, Any], validator: FormValidator) -> dict[str, Any]:
+    """Add the computed values to a form in place, and return it."""
+    for answer, siblings in validator.walk_with_rules(filed) if validator.computes else ():
+        if answer.question.computed and answer.is_asked and answer.value is not None:
+            # what a client has sent stays, so that a wrong value is refused
+            siblings.setdefault(answer.question.name, answer.value)
+    return filed
+
+
+def _without_nulls(given: Any) -> Any:
+    return {name: each for name, each in given.items() if each is not None} if isinstance(given, dict) else given
+
+
+def require_row_ids(form: object, stored: Mapping[str, Any], validator: FormValidator) -> None:
+    """Refuse a corrected row without an id, unless it is surely new. Otherwise its position might give it the id, and
+    so the documents, of another row."""
+    for group in validator.form.groups:
+        given = form.get(group.name) if isinstance(form, dict) else None
+        ids = [row.get("id") if isinstance(row, dict) else "" for row in given] if isinstance(given, list) else []
+        if None in ids and any(row.id not in ids for row in validator.form.rows(group.name, stored)):
+            raise InvalidInput([field_error(f"/form/{group.name}/{ids.index(None)}/id", "required", True)])
+
+
+def require_valid(form: object, validator: FormValidator) -> str:
+    """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`."""
+    if validator.too_long(form):
+        raise InvalidInput(errors_in(form, validator))
+    canonical = require_storable(form, "/form", validator.max_bytes)
+    if errors := errors_in(form, validator):
+        raise InvalidInput(errors)
+    return canonical
+
+
+def errors_in(form: object, validator: FormValidator, at: str = "/form") -> list[Fault]:
+    """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
+    # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
+    # pointer
+    found = {
+        (each["pointer"], each["rule"]): each
+        for error in validator.iter_errors(form)
+        for each in _convert_error(error, at)
+    }
+    return list(found.values())[:MAX_ERRORS]
+
+
+def require_storable(form: object, pointer: str, max_bytes: int = MAX_BYTES, max_depth: int = MAX_DEPTH) -> str:
+    """Return the value as canonical JSON. Raise `InvalidInput` if it is too large or cannot be stored."""
+    errors = list(_unstorable(form, pointer, max_depth))
+    if errors:
+        raise InvalidInput(errors[:MAX_ERRORS])
+    canonical = json.dumps(form, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+    if len(canonical.encode()) > max_bytes:
+        raise InvalidInput([field_error(pointer, "maxBytes", max_bytes)])
+    return canonical
+
+
+def require_text(value: object, pointer: str, maximum: int) -> str | None:
+    """Return optional text in its stored spelling. Blank text is None."""
+    if value is None:
+        return None
+    if not isinstance(value, str):
+        raise InvalidInput([field_error(pointer, "type", "string")])
+    if len(value) > maximum:
+        raise InvalidInput([field_error(pointer, "maxLength", maximum)])
+    errors = list(_unstorable(value, pointer))
+    if errors:
+        raise InvalidInput(errors)
+    return typed.text(value) or None
+
+
+def field_error(pointer: str, rule: str, value: Any) -> Fault:
+    return Fault(pointer=pointer, rule=rule, value=value)
+
+
+def _unstorable(value: object, pointer: str, max_depth: int = MAX_DEPTH, depth: int = 0) -> Iterator[Fault]:
+    """Yield errors for values that are valid JSON but cannot be stored, or are nested too deeply."""
+    if isinstance(value, str):
+        if _UNSTORABLE.search(value):
+            yield field_error(pointer, "characters", "no NUL, no lone surrogate")
+    elif isinstance(value, float):
+        if not math.isfinite(value):
+            yield field_error(pointer, "type", "number")
+    elif isinstance(value, dict | list):
+        yield from _unstorable_parts(value, pointer, max_depth, depth + 1)
+
+
+def _unstorable_parts(whole: dict[str, Any] | list[Any], pointer: str, max_depth: int, depth: int) -> Iterator[Fault]:
+    if depth > max_depth:
+        yield field_error(pointer, "maxDepth", max_depth)
+        return
+    for name, part in whole.items() if isinstance(whole, dict) else enumerate(whole):
+        if _UNSTORABLE.search(str(name)):
+            yield field_error(pointer, "characters", "no NUL, no lone surrogate")
+        else:
+            yield from _unstorable(part, f"{pointer}/{escaped(str(name))}", max_depth, depth)
+
+
+def _convert_error(error: ValidationError, at: str) -> Iterator[Fault]:
+    """Convert an error of jsonschema to our field errors (`Fault`).
+
+    For missing or unknown fields, such an error names only the parent, so the field is added.
+    """
+    pointer = at + "".join(f"/{escaped(str(part))}" for part in error.absolute_path)
+    instance: Any = error.instance
+    expected: Any = error.validator_value
+    if error.validator == "required" and expected is not True:
+        yield from (_error_at(pointer, name, "required", True) for name in expected if name not in instance)
+    elif error.validator == "additionalProperties":
+        schema: Any = error.schema
+        unknown = (name for name in instance if name not in schema["properties"])
+        yield from (_error_at(pointer, name, "additionalProperties", False) for name in unknown)
+    else:
+        yield field_error(pointer, str(error.validator), expected)
+
+
+def _error_at(pointer: str, name: str, rule: str, value: Any) -> Fault:
+    return field_error(f"{pointer}/{escaped(name)}", rule, value)
+
+
+def escaped(name: str) -> str:
+    """Return a name as one part of a JSON pointer (RFC 6901, section 3)."""
+    return name.replace("~", "~0").replace("/", "~1")

@@ -1,0 +1,114 @@
+"""The context of an action: its input, and everything else that its result depends on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any, Final
+
+from chassis.domain.working_days import Calendar
+from contracts.actors import Actor
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.deadlines import Rules
+from services.cases.rules.workflow.procedure import Procedure, Step
+from services.cases.rules.workflow.states import ACTIONS, Action
+
+
+@dataclass(frozen=True, slots=True)
+class Missing:
+    """One thing that the applicant has to provide: a document of the item, a field of the form, or something else.
+
+    `reason` says what is wrong with the document that is there (`contracts.correction_reasons`).
+    """
+
+    text: str | None = None
+    document: str | None = None
+    field: str | None = None
+    reason: str | None = None
+
+    def to_dict(self) -> dict[str, str]:
+        """Return what was asked for, without the reason. The history stores the reasons separately, because replicas of
+        the previous release cannot read a `Missing` with an unknown field."""
+        named = {"document": self.document, "field": self.field, "text": self.text}
+        return {name: value for name, value in named.items() if value}
+
+
+@dataclass(frozen=True, slots=True)
+class Paper:
+    """A document that is passed on: as `original`, `copy` or `electronic`, and how many copies."""
+
+    document: str
+    form: str
+    copies: int = 1
+
+    def to_dict(self) -> dict[str, str | int]:
+        return {"document": self.document, "form": self.form, "copies": self.copies}
+
+
+@dataclass(frozen=True, slots=True)
+class Appointment:
+    """A site visit, a hearing or the like: on which day, perhaps at which time, where, and who comes for the office."""
+
+    on: date
+    venue: str
+    time: str | None = None
+    who: str | None = None
+
+    def to_dict(self) -> dict[str, str]:
+        values = {"on": self.on.isoformat(), "time": self.time, "place": self.venue, "who": self.who}
+        return {name: value for name, value in values.items() if value}
+
+
+@dataclass(frozen=True, slots=True)
+class Details:
+    """The details of an action besides its note.
+
+    `to` is a department, a step or a colleague's account, depending on the action. `tracking` is the tracking number of
+    a letter or parcel. `seen` are documents whose originals staff have seen. If `seen` is given, no other document may
+    be missing. `with_photo` says that a case is approved only if the photo that its certificate shows is there. `newer`
+    says what happens to a certificate of a later application (`results.succession`). `granted` is what the result says
+    besides the applicant's answers, or None if the actor does not know of it (`results.granting`). `appointment` is the
+    one for which a case is suspended. `on_paper` says that staff have seen what a step asks the applicant to upload.
+    """
+
+    missing: tuple[Missing, ...] = ()
+    until: date | None = None
+    reason: str | None = None
+    to: str | None = None
+    way: str | None = None
+    region: str | None = None
+    papers: tuple[Paper, ...] = ()
+    tracking: str | None = None
+    seen: tuple[str, ...] | None = None
+    with_photo: bool = False
+    newer: str | None = None
+    granted: Mapping[str, Any] | None = None
+    appointment: Appointment | None = None
+    on_paper: bool = False
+
+
+NO_DETAILS: Final = Details()
+
+
+@dataclass(frozen=True, slots=True)
+class ActionContext:
+    """Everything that the result of an action depends on."""
+
+    case: Case
+    actor: Actor
+    name: str
+    at: datetime
+    note: str | None
+    details: Details
+    procedure: Procedure
+    calendar: Calendar
+    rules: Rules
+
+    @property
+    def action(self) -> Action:
+        return ACTIONS[self.name]
+
+    @property
+    def step(self) -> Step:
+        return self.procedure.step(self.case.step, self.case.status)

@@ -1,0 +1,152 @@
+"""Runs the actions of the state machine: who may do them, when, and what follows. This module uses no clock and no
+database.
+
+Each stage has its module: `permissions` decides whether the action is possible, `validation` checks its input, and
+`effects` computes the result. Changes without an action are in `automatic_changes`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from chassis.domain.working_days import WEEKDAYS, Calendar
+from contracts.actors import Actor
+from contracts.errors import ActionNotAllowed, InvalidInput
+from contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
+from services.cases.rules.workflow import deadlines, states
+from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext, Details, Missing
+from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.deadlines import RULES, Rules
+from services.cases.rules.workflow.effects import change_of, handler_of
+from services.cases.rules.workflow.permissions import (
+    Versions,
+    error_by_state,
+    is_allowed,
+    is_applicants,
+    require_nothing_new,
+    require_person,
+    require_version,
+    takers,
+)
+from services.cases.rules.workflow.procedure import Procedure, standard
+from services.cases.rules.workflow.states import ACTIONS
+from services.cases.rules.workflow.validation import errors_of
+
+
+def allowed_actions(
+    actor: Actor, case: Case, procedure: Procedure | None = None, named: Sequence[Missing] = ()
+) -> list[str]:
+    """Return the actions on the case that this actor may do now.
+
+    `named` are the documents and answers that staff named in their first request for a correction.
+    """
+    declared = (procedure or standard(case.department)).at(case.department)
+    return [name for name in ACTIONS if is_allowed(actor, case, name, declared, named)]
+
+
+def act(
+    case: Case,
+    actor: Actor,
+    name: str,
+    *,
+    at: datetime,
+    note: str | None,
+    details: Details = NO_DETAILS,
+    named: Sequence[Missing] = (),
+    versions: Versions = None,
+    procedure: Procedure | None = None,
+    calendar: Calendar = WEEKDAYS,
+    rules: Rules = RULES,
+) -> Change:
+    """Do the action and return the change, or raise the first error.
+
+    The checks come in this order: person, version, status, input.
+    """
+    procedure = (procedure or standard(case.department)).at(case.department)
+    actor_roles = require_person(actor, case, name)
+    # a partner can do nothing with an ended case, and by trying versions it could count the entries about ratings
+    ignores_version = actor_roles == [states.PARTNER] and case.status in states.ENDED
+    if not ignores_version and (
+        versions is not None or not is_applicants(actor_roles) or _waits_twice(case, procedure)
+    ):
+        require_version(case, name, versions)
+    state_error = error_by_state(actor, case, name, actor_roles, procedure, named)
+    if state_error is not None:
+        raise state_error
+    if name == "request_correction":
+        require_nothing_new(case, details.missing, named)
+    context = ActionContext(case, actor, name, at, note, details, procedure, calendar, rules)
+    errors = errors_of(context)
+    if errors:
+        raise InvalidInput(errors)
+    return change_of(context)
+
+
+def _waits_twice(case: Case, procedure: Procedure) -> bool:
+    """Return whether another step of the applicant directly follows the one that is awaited. Without a version, the
+    retry of a confirmation would confirm that one, too."""
+    step = procedure.awaited(case.step, case.status)
+    following = procedure.usual_after(step) if step else None
+    return following is not None and procedure.waits(following)
+
+
+def is_repeated_claim(case: Case, actor: Actor, name: str) -> bool:
+    """Return whether the actor claims a case that they have claimed already. Such a repeated claim changes nothing."""
+    return name == "claim" and (case.status, name) in states.TRANSITIONS and case.assignee == actor.assignee
+
+
+def choices(case: Case, procedure: Procedure) -> dict[str, list[str]]:
+    """Map each action that needs more than a note to its choices, such as the reasons for a suspension.
+
+    The choices for `assign` are added by the caller.
+    """
+    procedure = procedure.at(case.department)
+    step = procedure.step(case.step, case.status)
+    return {
+        "request_correction": sorted(procedure.documents),
+        "accept_provisionally": sorted(procedure.may_follow),
+        "suspend": list(states.SUSPENSION_REASONS),
+        "finish_step": [each.code for each in procedure.onward(step)],
+        "delegate": takers(case, procedure),
+        "deliver": list(procedure.delivery),
+        "pass_on": sorted(procedure.documents),
+    }
+
+
+def rate(
+    case: Case, score: int, entry: type[CaseRated | CaseRatingChanged] = CaseRated, *, channel: str, at: datetime
+) -> Change:
+    """Enter the citizen's rating into the shared history. It may arrive after a review has reopened the case."""
+    if case.status != states.CLOSED and not _was_closed(case):
+        raise ActionNotAllowed("rate", case.status)
+    rated = replace(case, sequence=case.sequence + 1, updated_at=at)
+    citizen = Actor(subject=case.applicant, client="", channel=channel)
+    return Change(rated, (case.event(entry, score=score),), citizen)
+
+
+def submitted(case: Case, applicant: Actor, joint_item: str | None = None) -> Change:
+    """Return the first change of a case that was just filed, perhaps together with its joint case."""
+    event = case.event(CaseSubmitted, joint=case.joint or "-", joint_item=joint_item or "-")
+    return Change(case, (event,), applicant)
+
+
+def begun(case: Case, procedure: Procedure, calendar: Calendar = WEEKDAYS) -> Case:
+    """Return the case that is about to be filed, in its first step and with its clock started. If its department has
+    chosen a system for it (`Case.system`), the system gets it as soon as the department handles it."""
+    step = procedure.acceptance
+    handler = handler_of(case, procedure.department_of(step))
+    fields = deadlines.started(case, step, procedure, calendar, case.submitted_at)
+    return replace(case, step=step.code, handler=handler, assignee=None if handler else case.system, **fields)
+
+
+def in_first_step(case: Case, procedure: Procedure) -> Case:
+    """Return a case that has `begun` here. If a step of the applicant comes before the acceptance, it waits there."""
+    step = procedure.first
+    return replace(case, step=step.code, clock_from=None) if procedure.waits(step) else case
+
+
+def _was_closed(case: Case) -> bool:
+    """Return whether the case had a decision before it was reopened."""
+    return case.reopened_at is not None

@@ -1,0 +1,105 @@
+"""Reads from the history of a case what staff have requested from the applicant, and which originals they have seen.
+
+Staff request corrections, and documents that may follow later.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Final
+
+from contracts.errors import Fault
+from contracts.events import (
+    CaseApproved,
+    CaseProvisionallyAccepted,
+    CorrectionRequested,
+    DeliveryUndone,
+    DocumentsUndone,
+)
+from services.cases.rules.validation import FormValidator
+from services.cases.rules.workflow.action_context import Missing
+
+_UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
+REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
+COMPLETES: Final = "completes_first"
+"""The detail of a request that names what a legacy system had asked for without saying so."""
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """One request of staff: the things that it named, or the text of its note if it named none."""
+
+    event: str
+    at: datetime
+    named: tuple[Missing, ...]
+    labels: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The names of the cells and documents of rows among them."""
+
+    @property
+    def documents(self) -> list[str]:
+        return list(dict.fromkeys(each.document for each in self.named if each.document))
+
+
+def requests_in(history: Sequence[Any]) -> list[Request]:
+    """Return the requests in the rows of a case's history, the oldest first."""
+    return [
+        Request(row.event, row.at, _named(row), (row.details or {}).get("labels", {}))
+        for row in history
+        if row.event in REQUESTS
+    ]
+
+
+def _named(row: Any) -> tuple[Missing, ...]:
+    listed = (row.details or {}).get("missing", ())
+    return tuple(Missing(**each) for each in listed) or ((Missing(text=row.note),) if row.note else ())
+
+
+def documents_demanded(history: Sequence[Any]) -> set[str]:
+    """Return all documents that staff have ever requested by name."""
+    named = (each for row in history for each in (row.details or {}).get("missing", ()))
+    return {each["document"] for each in named if each.get("document")}
+
+
+def documents_seen(history: Sequence[Any]) -> set[str]:
+    """Return the documents whose originals staff have seen."""
+    undone = undone_in(history)
+    rows = (row for row in history if row.sequence not in undone)
+    return {document for row in rows for document in (row.details or {}).get("seen", ())}
+
+
+def undone_in(history: Sequence[Any]) -> set[int]:
+    """Return which entries of the history do not count, by their sequences, because a counter had made them by
+    mistake."""
+    return {row.details["entry"] for row in history if row.event in _UNDOING}
+
+
+def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
+    """Return the things that the first request for a correction named. Only these may be requested again.
+
+    An approval ends a round of correction. If there were requests in several rounds, the last of these rounds counts.
+    """
+    named: tuple[Missing, ...] = ()
+    is_first = True
+    for row in history:
+        if row.event == CaseApproved.type:
+            is_first = True
+        elif row.event == CorrectionRequested.type and (is_first or COMPLETES in (row.details or {})):
+            named, is_first = _named(row), False
+    return named
+
+
+def empty_fields(named: Sequence[Missing], validator: FormValidator, form: dict[str, Any]) -> list[Fault]:
+    """Return an error for each requested field or cell that is still empty.
+
+    The form's own rules decide about questions with a condition, computed values, and how many rows there are. So
+    removing a row satisfies a request for it.
+    """
+    requested = {each.field for each in named}
+    return [
+        Fault(pointer=f"/form{each.pointer}", rule="required", value=True)
+        for each in (() if validator.too_long(form) else validator.form.walk(form))
+        if each.key in requested and each.is_asked and each.value in (None, [])
+        if not (each.question.asked_if or each.question.computed or each.question.columns)
+    ]

@@ -1,0 +1,239 @@
+"""Access control: determines the roles of an actor in a case."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from contracts import regions
+from contracts.actors import Actor
+from contracts.errors import ASSIGNMENT, DEREGISTERED, OWN_CASE, PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import (
+    ADVISER,
+    CITIZEN,
+    CLERK,
+    COUNTER,
+    ENDED,
+    OFFICER,
+    PARTNER,
+    PROGRAM,
+    STAFF,
+)
+
+
+def is_api_client(actor: Actor) -> bool:
+    """Return whether the actor is an API client that signs in as itself (client credentials, RFC 6749, section 4.4).
+
+    Such a client is never an applicant.
+    """
+    return actor.subject == actor.client
+
+
+def official_of(system: str, staff_number: str, name: str) -> str:
+    """Return the subject of an official in whose name a department's own system acts. No account and no client has a
+    slash in its subject.
+
+    It depends on the name, too, because departments reuse staff numbers, and an action must keep the name of who did
+    it.
+    """
+    return f"{system}/{staff_number}/{hashlib.sha256(name.encode()).hexdigest()[:12]}"
+
+
+def post_of(official: str) -> str:
+    """Return `system/staff number` for the subject of an official. It is the same for all names of this number."""
+    return "/".join(official.split("/")[:2])
+
+
+def system_of(subject: str) -> str | None:
+    """Return the system whose official this is, or None for everybody else."""
+    system, slash, _ = subject.partition("/")
+    return system if slash else None
+
+
+def is_staff(actor: Actor) -> bool:
+    """Return whether the actor is an officer or clerk who acts in their own name."""
+    return not actor.is_for_another and any(actor.has_role(role) for role in STAFF)
+
+
+def clerk_at(actor: Actor) -> Actor:
+    """Return the clerk who acts for a person at a counter, as an actor in their own name.
+
+    So a query can say what the clerk may do next. Only `identity` gives tokens for other people at a hall, and only to
+    clerks. Raise `NotPermitted` for everybody else.
+    """
+    if actor.act is None or not is_clerk_at_counter(actor):
+        raise NotPermitted("get_counter")
+    return replace(actor, subject=actor.act, act=None, roles=(CLERK,), checks=())
+
+
+def is_clerk_at_counter(actor: Actor) -> bool:
+    """Return whether a clerk acts for a person at a counter."""
+    return actor.act is not None and actor.mandate is None and actor.channel == COUNTER
+
+
+def applicant_of(actor: Actor) -> Actor:
+    """Return the actor as an applicant, without staff roles. Raise `NotPermitted` if the actor cannot be one."""
+    if not actor.subject or is_api_client(actor):
+        raise NotPermitted("submit_case")
+    return replace(actor, roles=())
+
+
+def require_partner(actor: Actor) -> None:
+    """Raise `NotPermitted` unless the actor is the API client of a partner, which files for other people."""
+    if not actor.is_partner:
+        raise NotPermitted("submit_case")
+
+
+def filer_of(actor: Actor) -> Actor:
+    """Return the actor as the owner of drafts. A partner's API client gets an account in the name of the partner, so
+    that it has drafts without being a person. Everybody else stays who they are.
+
+    This is only for drafts and files. A partner is never an applicant.
+    """
+    if not actor.is_partner:
+        return actor
+    # at a counter nobody has to hand in files, but a partner is at none, whatever the channel of its client is
+    return replace(actor, subject=f"{PARTNER}:{actor.organisation}", roles=(), scopes=(), channel="web", hall=None)
+
+
+def is_filer(subject: str) -> bool:
+    """Return whether this is the account of a partner, and not that of a person."""
+    return subject.startswith(f"{PARTNER}:")
+
+
+def is_partner(actor: Actor) -> bool:
+    """Return whether the actor is a partner's API client, before or after `filer_of`."""
+    return actor.is_partner or is_filer(actor.subject)
+
+
+def has_filed(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is the partner that has filed the case."""
+    return case.partner is not None and filer_of(actor).subject == f"{PARTNER}:{case.partner}"
+
+
+def require_assurance(actor: Actor, level: int) -> None:
+    """Raise `StepUpRequired` if the applicant's identity is not proved well enough."""
+    # a token from before there were levels has none, but everybody who is signed in has at least the first one
+    if max(actor.acr, 1) < level:
+        raise StepUpRequired(level)
+
+
+def require_mandate_for(actor: Actor, item: str) -> None:
+    """Check that the agent's mandate covers this item. A mandate for one case allows no new filing."""
+    if actor.mandate is not None and not actor.mandate.covers(item):
+        raise NotPermitted("submit_case")
+
+
+def require_audience(actor: Actor, audience: str) -> None:
+    """Keep companies from items for persons. Persons may file any item, for example to found a company."""
+    if actor.is_company and audience == "individual":
+        raise NotPermitted("submit_case", PERSONS_ONLY)
+
+
+def require_registered(account: Mapping[str, Any] | None) -> None:
+    if account and (company := account.get("company")) and company["is_deregistered"]:
+        raise NotPermitted("submit_case", DEREGISTERED)
+
+
+def is_own(actor: Actor, case: Case) -> bool:
+    """Return whether the case counts as the actor's own: they are its applicant, are the applicant's guardian or agent,
+    or have acted for the applicant in it."""
+    return actor.subject in case.applicant_side.split() or case.applicant in actor.represents
+
+
+def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
+    """Return the actor's roles in this case. If there are none, the case does not exist for the actor.
+
+    An applicant has no other role, because nobody decides on their own case. For the same reason, staff have no role
+    in the case of somebody whom they represent. If a case was passed to another department, both departments see it. An
+    officer of a region's hall sees the cases that are decided in that region.
+    Whoever is asked for an opinion sees the case while the question is open.
+    """
+    if actor.mandate is not None and not actor.mandate.covers(case.item, case.number):
+        return ()
+    if actor.program is not None and case.assignee != actor.program:
+        # a department's own system works only on the cases that it has
+        return ()
+    if actor.subject == case.applicant:
+        return (CITIZEN,)
+    if is_own(actor, case):
+        return ()
+    in_department = is_of_department(actor, case)
+    if is_api_client(actor):
+        return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
+    case_roles = tuple(role for role in actor.roles_here if role == CLERK or (role == OFFICER and in_department))
+    return case_roles or ((ADVISER,) if is_adviser(actor, case) else ())
+
+
+def role_in(actor: Actor, case: Case) -> str:
+    """Return the role under which the access log and the downloads name somebody who may see the case."""
+    role = roles_of(actor, case)[0]
+    return OFFICER if role == ADVISER else role
+
+
+def party_of(department: str, account: str | None = None) -> str:
+    """Return the entry in `Case.advisers` that stands for a department, or for one of its officers."""
+    return f"{department}/{account}" if account else department
+
+
+def is_adviser(actor: Actor, case: Case) -> bool:
+    """Return whether this officer, or their department, is asked for an opinion on the case now. API clients are never
+    asked, and neither is the applicant."""
+    if case.advisers is None or case.status in ENDED or is_own(actor, case) or actor.program is not None:
+        return False
+    if not (is_staff(actor) and actor.has_role(OFFICER) and regions.is_competent(actor, actor.department, case.region)):
+        return False
+    department = str(actor.department)
+    return not {party_of(department), party_of(department, actor.subject)}.isdisjoint(case.advisers.split())
+
+
+def roles_for_actions(actor: Actor, case: Case) -> tuple[str, ...]:
+    """Return the actor's roles in this case for an action. These are `roles_of`, and that of the partner that has filed
+    the case. The partner can act on it, but not read it."""
+    return roles_of(actor, case) or ((PARTNER,) if has_filed(actor, case) else ())
+
+
+def is_of_department(actor: Actor, case: Case) -> bool:
+    """Return whether the actor's department decides or handles the case.
+
+    If the region where the actor works is known, it must fit, too.
+    """
+    return any(regions.is_competent(actor, each, case.region) for each in (case.department, case.handled_by))
+
+
+def is_competent(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is an officer of the department that decides the case, not only of one that handles
+    it."""
+    return OFFICER in roles_of(actor, case) and actor.department == case.department
+
+
+def is_local(actor: Actor, case: Case) -> bool:
+    """Return whether the clerk's hall is in the region that decides the case. An unknown hall counts as being in this
+    region."""
+    return actor.region is None or regions.is_within(actor.region, case.region)
+
+
+def may_work_on(actor: Actor, case: Case) -> bool:
+    """Return whether an officer or clerk can do anything with the case besides reading it."""
+    case_roles = roles_of(actor, case)
+    return OFFICER in case_roles or (CLERK in case_roles and is_local(actor, case))
+
+
+def require_visible(actor: Actor, case: Case) -> None:
+    """Raise `NotFound` if the actor may not know of the case. A department's own system learns that it does not have
+    the case, so that it stops working on it: raise `NotPermitted` for its officials."""
+    if not roles_of(actor, case):
+        raise error_for_stranger(actor, case, "see_case") if actor.program else NotFound("case", case.number)
+
+
+def error_for_stranger(actor: Actor, case: Case, action: str) -> Exception:
+    """Return the error for an actor without a role. Officers learn that the case exists. Others get the same error as
+    for a case that does not exist."""
+    if actor.program is not None:
+        return NotPermitted(action, ASSIGNMENT)
+    if not actor.has_role(OFFICER) or actor.mandate is not None:
+        return NotFound("case", case.number)
+    return NotPermitted(action, OWN_CASE) if is_own(actor, case) else NotPermitted(action)

@@ -1,0 +1,101 @@
+"""Parts of a joint case may have rows and conditional documents, and their own codes for documents."""
+
+import uuid
+
+import pytest
+
+from contracts.actors import Actor
+from contracts.errors import InvalidInput, NotFound
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.joint_form.documents import own_code
+from services.cases.core import store as case_store
+from services.cases.documents.attachments.queries import get_attachment
+from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.documents.requirements.queries import list_documents
+from services.cases.filing.drafts.commands import save_draft
+from services.cases.filing.joint import commands
+from tests.support.cases.bundles import bundle_of, compiled, part_sources
+from tests.support.cases.joint import NOW, OFFICERS, Birth
+from tests.support.cases.transactions import transaction
+
+ITEMS = compiled(part_sources())
+JOINT = bundle_of(ITEMS)
+KITCHEN, PICTURE = own_code("food", "plan"), own_code("sign", "holder-id") + "--r1"
+ALL = ("lease", "plan", "holder-id--r1", KITCHEN, PICTURE)
+
+
+class Restaurant(Birth):
+    catalogue = Catalogue(map(ServiceItem, (JOINT, *ITEMS.values())))
+
+    def run(self, function, *args, actor=None, **kwargs):
+        with self.database.transaction() as session:
+            tx = transaction(session, actor or self.citizen, catalogue=self.catalogue, now=NOW)
+            return function(tx, *args, **kwargs)
+
+    def submit(self, documents, declarations=(), **answers):
+        draft = str(uuid.uuid4())
+        self.run(save_draft, draft, "restaurant", JOINT["example"] | answers, 0)
+        files = {code: self.add({"draft": draft}, code) for code in documents}
+        self.number = self.run(commands.submit_joint_draft, draft, declarations=declarations)["number"]
+        return files
+
+    def files_of(self, item=None):
+        shown = self.run(list_documents, {"number": self.parts()[item]["number"]} if item else {"joint": self.number})
+        return {each["code"]: [file["id"] for file in each["files"]] for each in shown["asked"]}
+
+    def lacking(self, item):
+        number = self.parts()[item]["number"]
+        return self.run(lambda tx: list_lacking(tx, [case_store.load_case(tx.session, number)]))[number]
+
+
+@pytest.fixture
+def restaurant(cases_database):
+    return Restaurant(cases_database, Actor(subject=str(uuid.uuid4()), client="web"))
+
+
+@pytest.mark.parametrize("cooks", [True, False])
+def test_a_filing_needs_the_documents_of_its_answers_and_rows(restaurant, cooks):
+    with pytest.raises(InvalidInput) as refused:
+        restaurant.submit((), cooks=cooks)
+    assert [each["value"] for each in refused.value.faults] == [each for each in ALL if cooks or each != KITCHEN]
+
+
+def test_each_part_has_its_files_under_its_own_codes(restaurant):
+    lease, plan, holder, kitchen, picture = restaurant.submit(ALL).values()
+    assert restaurant.files_of("shop") == {"lease": [lease], "plan": [plan], "holder-id--r1": [holder]}
+    assert restaurant.files_of("food") == {"contract": [lease], "plan": [kitchen]}
+    restaurant.decide("shop")
+    assert restaurant.files_of("sign") == {"rent": [lease], "holder-id--r1": [picture]}
+    assert restaurant.lacking("food") == restaurant.lacking("sign") == []
+    assert restaurant.files_of().keys() == set(ALL)
+
+
+def test_a_department_cannot_read_another_document_that_has_the_same_code(restaurant):
+    files = restaurant.submit(ALL, cooks=False)
+    assert restaurant.files_of("food") == {"contract": [files["lease"]]}
+    assert restaurant.run(get_attachment, files["lease"], actor=OFFICERS["medical-insurance"])
+    assert restaurant.run(get_attachment, files["holder-id--r1"], actor=OFFICERS["civil-affairs"])
+    for code, department in (("plan", "medical-insurance"), (PICTURE, "civil-affairs")):
+        with pytest.raises(NotFound):
+            restaurant.run(get_attachment, files[code], actor=OFFICERS[department])
+
+
+@pytest.mark.parametrize("is_at_part", [True, False])
+def test_a_requested_file_answers_the_request_and_reaches_the_other_parts(restaurant, is_at_part):
+    first = restaurant.submit(ALL)["lease"]
+    restaurant.act("food", "request_correction", details={"missing": [{"document": "contract"}]})
+    part = restaurant.parts()["food"]["number"]
+    second = restaurant.add(
+        *(({"number": part}, "contract") if is_at_part else ({"joint": restaurant.number}, "lease"))
+    )
+    restaurant.act(
+        "food", "correct", restaurant.citizen, form=restaurant.run(lambda tx: case_store.load_form(tx.session, part))
+    )
+    assert set(restaurant.files_of("shop")["lease"]) == {first, second}
+
+
+def test_one_declaration_counts_in_all_parts(restaurant):
+    restaurant.submit(ALL[1:], ["lease"])
+    restaurant.decide("shop")
+    assert restaurant.lacking("food") == restaurant.lacking("sign") == []
+    assert restaurant.run(list_documents, {"joint": restaurant.number})["missing"] == []

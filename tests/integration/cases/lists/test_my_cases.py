@@ -1,0 +1,295 @@
+"""The overview of a person: what waits for them and in which order, what is in progress and done, and which services
+they are offered."""
+
+import uuid
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import Actor, Mandate
+from contracts.errors import NotFound, NotPermitted
+from services.cases import personal_data_export
+from services.cases.casework import case_actions
+from services.cases.catalogue.home_page import TTL_SECONDS, Popular
+from services.cases.filing import application_checks, submission
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts import commands as drafts
+from services.cases.lists.my_cases import at_counter as at_counter_queries
+from services.cases.lists.my_cases import commands as offers
+from services.cases.lists.my_cases import queries
+from tests.support.cases.transactions import SHIPPED, opened
+from tests.support.checks.sql_counter import counting
+
+NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
+CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
+COLUMNS = "number, item, item_version, department, region, kind, applicant, channel, submitted_at, updated_at, status"
+FILL = f"""
+    INSERT INTO cases ({COLUMNS}, decision, sequence, form, request_digest, due_on, clock_from)
+    SELECT next_case_number(DATE '2091-01-01' + n), 'elderly-card', 1, 'civil-affairs', '511602', 'other', :applicant,
+        'web', now(), now(), status, CASE status WHEN 'closed' THEN 'approved' END, 1, '{{}}', '',
+        DATE '2091-01-01' + n, DATE '2091-01-01'
+    FROM generate_series(1, :count) AS n
+    CROSS JOIN LATERAL (SELECT CASE n % 3 WHEN 0 THEN 'closed' ELSE 'accepted' END AS status) AS made
+"""  # noqa: S608
+FETCHED = """
+    INSERT INTO evidence (id, number, document, paper, source_kind, source, applicant, item, status, sequence, asks,
+        was_late, content)
+    VALUES (gen_random_uuid(), :number, 'household-register', 'household-register', 'department', 'public-security',
+        :applicant, 'residence-permit', 'provided', 1, 1, false, '')
+"""
+
+
+class Person:
+    """A citizen with cases. Its methods also act for the departments that work on them."""
+
+    def __init__(self, database):
+        self.database = database
+        self.actor = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
+
+    def submit(self, item="residence-permit", at=NOW):
+        form = SHIPPED.get(item).description["example"]
+        filing = application_checks.prepare_filing(SHIPPED, self.actor, Application(item, form))
+        with opened(self.database, now=at) as tx:
+            return submission.submit_case(tx, filing)["number"]
+
+    def act(self, number, action, at=NOW, **details):
+        officer = Actor(
+            subject="dan", client="web", roles=("officer",), department=SHIPPED.get(self.item_of(number)).department
+        )
+        with opened(self.database, actor=officer, now=at) as tx:
+            case_actions.act_on_case(tx, number, action, note="because", details=details or None)
+
+    def item_of(self, number):
+        with self.database.transaction() as session:
+            return session.execute(text("SELECT item FROM cases WHERE number = :n"), {"n": number}).scalar_one()
+
+    def grant(self, item="residence-permit", at=NOW):
+        number = self.submit(item, at)
+        for action in ("accept", "approve"):
+            self.act(number, action, at)
+        return number
+
+    def begin(self, item="sole-trader", at=NOW):
+        draft = str(uuid.uuid4())
+        with opened(self.database, actor=self.actor, now=at) as tx:
+            drafts.save_draft(tx, draft, item, {}, 0)
+        return draft
+
+    def run(self, statement, **values):
+        with self.database.transaction() as session:
+            session.execute(text(statement), values | {"applicant": self.actor.subject})
+
+    def overview(self, at=NOW, age=None, actor=None):
+        with opened(self.database, actor=actor or self.actor, now=at) as tx:
+            return queries.get_overview(tx, age)
+
+    def by_state(self, at=NOW):
+        with opened(self.database, actor=self.actor, now=at) as tx:
+            return queries.list_by_state(tx)
+
+    def offered(self, at=NOW, age=None):
+        return [(each["item"], each["why"]) for each in self.overview(at, age)["offers"]]
+
+
+@pytest.fixture
+def person(cases_database):
+    return Person(cases_database)
+
+
+def kinds(overview):
+    return [(each["kind"], each["on"]) for each in overview["waiting"]]
+
+
+def test_what_an_office_waits_for_comes_first_and_then_what_ends(person):
+    ending = person.grant("residence-permit", NOW - timedelta(days=350))
+    person.run("UPDATE cases SET delivered_by = 'download' WHERE number = :number", number=ending)
+    person.begin()
+    granted = person.grant("elderly-card")
+    later, sooner = person.submit("sole-trader"), person.submit("medical-reimbursement")
+    person.act(later, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
+    person.act(sooner, "request_correction", missing=[{"text": "call us"}], until="2026-03-10")
+    seen = person.submit("birth-registration")
+    person.run(FETCHED, number=seen)
+    waiting = person.overview()["waiting"]
+    assert [(each["kind"], each.get("number")) for each in waiting] == [
+        ("correct", sooner),
+        ("correct", later),
+        ("evidence", seen),
+        ("fetch", granted),
+        ("renew", ending),
+        ("draft", None),
+    ]
+    assert [each["on"] for each in waiting] == [
+        *("2026-03-10", "2026-03-20", None, "2026-03-02"),
+        *("2026-03-17", "2026-04-01"),
+    ]
+
+
+def test_the_overview_names_missing_documents_but_no_free_text_of_an_officer(person):
+    named, written = person.submit(), person.submit("sole-trader")
+    person.act(named, "request_correction", missing=[{"document": "ground-proof"}])
+    person.act(written, "request_correction", missing=[{"text": "call 0826-123"}])
+    found = {each["number"]: each["missing"] for each in person.overview()["waiting"]}
+    [document] = [
+        each for each in SHIPPED.get("residence-permit").description["documents"] if each["code"] == "ground-proof"
+    ]
+    assert found == {named: [document["name"]], written: []}
+
+
+def test_what_was_answered_fetched_or_applied_for_again_waits_no_longer(person):
+    number, granted = person.submit(), person.grant("elderly-card")
+    person.grant("residence-permit", NOW - timedelta(days=350))
+    person.act(number, "request_correction", missing=[{"text": "call us"}])
+    assert {kind for kind, _ in kinds(person.overview())} == {"correct", "fetch"}
+    with opened(person.database, actor=person.actor, now=NOW) as tx:
+        case_actions.act_on_case(tx, number, "correct")
+    person.act(granted, "deliver", way="counter")
+    person.run("UPDATE cases SET delivered_by = 'download' WHERE applicant = :applicant AND decision = 'approved'")
+    assert person.overview()["waiting"] == []
+
+
+def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
+    waits, goes, granted, withdrawn = person.submit(), person.submit(), person.grant(), person.submit()
+    person.act(waits, "request_correction", missing=[{"text": "call us"}])
+    person.act(goes, "accept")
+    with opened(person.database, actor=person.actor, now=NOW) as tx:
+        case_actions.act_on_case(tx, withdrawn, "withdraw")
+    own = person.by_state()
+    assert [each["number"] for each in own["waiting"]] == [waits, granted]
+    [under_way] = own["under_way"]["items"]
+    assert (under_way["number"], under_way["due"]["on"]) == (goes, "2026-03-12")
+    assert {each["number"]: each["result"] for each in own["done"]["items"]} == {
+        granted: {"form": "certificate", "valid_until": "2027-03-02"},
+        withdrawn: None,
+    }
+
+
+def test_a_thousand_cases_cost_as_many_queries_as_one(person, cases_database):
+    person.submit()
+    with counting(cases_database) as few:
+        person.overview(age=70)
+        person.by_state()
+    person.run(FILL, count=1000)
+    with counting(cases_database) as many:
+        overview, own = person.overview(age=70), person.by_state()
+    assert len(many) == len(few)
+    assert len(few) < 25
+    assert (len(overview["under_way"]["items"]), overview["under_way"]["has_more"]) == (3, True)
+    assert (len(own["under_way"]["items"]), len(own["done"]["items"]), own["done"]["has_more"]) == (20, 10, True)
+
+
+def test_offers_match_the_person_and_are_hidden_when_declined(person):
+    assert person.offered(age=59) == person.offered(age=None) == []
+    assert person.offered(age=60) == [("elderly-card", "age")]
+    person.grant("birth-registration")
+    after = [("newborn-insurance", "result"), ("newborn-social-card", "result")]
+    assert person.offered() == after
+    assert person.offered(at=NOW + timedelta(days=91)) == after[1:]
+    with opened(person.database, actor=person.actor) as tx:
+        offers.set_offer(tx, "newborn-insurance", is_wanted=False)
+        offers.set_offer(tx, "newborn-insurance", is_wanted=False)
+    assert person.offered() == after[1:]
+    person.submit("newborn-social-card", NOW + timedelta(hours=1))
+    assert person.offered(NOW + timedelta(hours=2)) == []
+    with opened(person.database, actor=person.actor) as tx:
+        with counting(person.database) as statements:
+            assert [each["item"] for each in offers.list_declined_offers(tx)] == ["newborn-insurance"]
+        assert len(statements) == 1
+        offers.set_offer(tx, "newborn-insurance", is_wanted=True)
+    assert person.offered(NOW + timedelta(hours=2)) == after[:1]
+
+
+def test_a_card_that_is_ready_is_not_offered(person):
+    person.grant("newborn-social-card")
+    person.grant("birth-registration", NOW + timedelta(hours=1))
+    assert person.offered(NOW + timedelta(hours=2)) == [("newborn-insurance", "result")]
+
+
+def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
+    person.grant(at=NOW - timedelta(days=300))
+    assert person.offered() == [("residence-permit", "end")]
+    later = NOW + timedelta(days=40)
+    assert person.offered(later) == []
+    assert "renew" in {kind for kind, _ in kinds(person.overview(later))}
+
+
+def test_closing_an_account_deletes_its_declined_offers(person):
+    with opened(person.database, actor=person.actor) as tx:
+        offers.set_offer(tx, "elderly-card", is_wanted=False)
+        personal_data_export.discard_own_drafts(tx)
+        assert offers.list_declined_offers(tx) == []
+
+
+def test_who_acts_for_somebody_sees_what_the_mandate_is_for(person):
+    number, other = person.submit(), person.submit("sole-trader")
+    for each in (number, other):
+        person.act(each, "request_correction", missing=[{"text": "call us"}])
+    person.begin()
+    agent = {"subject": person.actor.subject, "client": "web", "act": "agent"}
+    of_item = Actor(**agent, mandate=Mandate(item="residence-permit"))
+    of_case = Actor(**agent, mandate=Mandate(case=other))
+    assert [each["number"] for each in person.overview(actor=of_item)["waiting"]] == [number]
+    assert [each["number"] for each in person.overview(actor=of_case)["waiting"]] == [other]
+    assert person.overview(actor=of_item, age=70)["offers"] == []
+    with opened(person.database, actor=of_item) as tx, pytest.raises(NotPermitted):
+        offers.set_offer(tx, "elderly-card", is_wanted=False)
+
+
+def test_api_clients_have_no_overview_and_unknown_items_cannot_be_declined(person):
+    api_client = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
+    with pytest.raises(NotPermitted):
+        person.overview(actor=api_client)
+    with opened(person.database, actor=person.actor) as tx, pytest.raises(NotFound):
+        offers.set_offer(tx, "no-such-item", is_wanted=False)
+
+
+def test_popular_items_are_cached_for_ten_minutes(person):
+    counted = """
+        INSERT INTO event_figures (department, month, region, item, channel, event, count)
+        SELECT 'overview', date_trunc('month', now())::date, '511602', :item, channel, 'case.submitted', 900000
+        FROM unnest(ARRAY['web', 'hall']) AS channel WHERE :applicant <> ''
+    """
+    now = [0.0]
+    popular = Popular(lambda: now[0])
+    person.run(counted, item="often-filed")
+    assert next(iter(popular.current(person.database))) == "often-filed"
+    person.run(counted.replace("900000", "990000"), item="filed-most")
+    assert next(iter(popular.current(person.database))) == "often-filed"
+    now[0] = TTL_SECONDS
+    assert list(popular.current(person.database))[:2] == ["filed-most", "often-filed"]
+    person.run("DELETE FROM event_figures WHERE department = 'overview' AND :applicant <> ''")
+
+
+def test_a_clerk_sees_the_next_act_of_each_open_case(person):
+    at_counter = Actor(subject=person.actor.subject, client="hall", channel="hall", act="carol", acr=3)
+    granted = person.grant("residence-permit")
+    needs_document, half = person.submit("residence-permit"), person.submit("sole-trader")
+    person.act(needs_document, "request_correction", missing=[{"document": "ground-proof"}], until="2026-03-20")
+    person.act(half, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
+    submitted, accepted = person.submit("elderly-card"), person.submit("birth-registration")
+    person.act(accepted, "accept")
+    person.begin()
+    with opened(person.database, actor=at_counter, now=NOW) as tx, counting(person.database) as statements:
+        shown = at_counter_queries.get_counter(tx)
+    assert [(each["next"], each.get("number")) for each in shown] == [
+        ("deliver", granted),
+        ("take", needs_document),
+        ("correct", half),
+        ("photo", submitted),
+        ("draft", None),
+        ("wait", accepted),
+    ]
+    assert shown[0]["can_print"], "the result is printed at the hall, so none lies ready there"
+    assert [document["code"] for document in shown[1]["papers"]] == ["ground-proof"]
+    assert [document["code"] for document in shown[3]["papers"]] == ["photo"], (
+        "the card shows it, so a look is not enough"
+    )
+    # the number of statements does not depend on the number of cases
+    assert len(statements) <= 7, "the last one reads cases with the same answers, if others have filed some"
+
+
+@pytest.mark.parametrize("actor", [CLERK, Actor(subject="eve", client="web", act="dan")])
+def test_only_a_clerk_who_acts_for_the_person_at_the_counter_sees_it(cases_database, actor):
+    with opened(cases_database, actor=actor) as tx, pytest.raises(NotPermitted):
+        at_counter_queries.get_counter(tx)
