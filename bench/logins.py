@@ -17,7 +17,7 @@ from bench.support.http_load import FORM, Connection, Request
 from cli.demo.oidc_client import authorize
 from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
-from services.identity import password_hashing
+from services.identity.core import password_hashing
 from tests.support.factories.demo_users import APP
 
 CONNECTIONS = 16

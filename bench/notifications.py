@@ -23,10 +23,10 @@ from bench.support.filings import measure_echo, prepare
 from chassis.db.database import Database
 from contracts.actors import Actor
 from onehall.local.platform import Platform
-from services.identity.key_derivation import Keys
-from services.identity.otp.commands import issue_code
-from services.identity.otp.domain import Recipient
-from services.identity.transaction import Call, Configuration
+from services.identity.authentication.otp.commands import issue_code
+from services.identity.authentication.otp.domain import Recipient
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from services.notify.channels.base import Message
 from services.notify.channels.mail_mime import compose
 from services.notify.rendering import Text

@@ -6,8 +6,8 @@ import runpy
 import sys
 
 from gateway.auth import external_login_client
-from services.identity.persons import registry_client
-from services.identity.upstreams import http_client
+from services.identity.authentication.upstreams import http_client
+from services.identity.people.persons import registry_client
 
 _TIMEOUTS = (
     (external_login_client, "TIMEOUT_SECONDS"),

@@ -6,7 +6,7 @@ import click
 
 from cli.common.identity_context import identity_call, user_name_of
 from contracts.errors import InvalidInput
-from services.identity.persons.operator_merge import merge_accounts, require_mergeable
+from services.identity.people.persons.operator_merge import merge_accounts, require_mergeable
 
 _REASONS = {
     "same": "both names mean the same account",

@@ -7,7 +7,7 @@ import click
 
 from cli.common.identity_context import identity_call, user_name_of
 from cli.common.settings_and_databases import operator_settings
-from services.identity.staff.commands import begin_by_operator
+from services.identity.people.staff.commands import begin_by_operator
 
 
 @click.command()

@@ -13,8 +13,8 @@ from cli.common import existence_checks
 from cli.common.identity_context import cipher, identity_call
 from cli.common.settings_and_databases import identity_database
 from contracts import access
-from services.identity.audit_log import cli_listing, hash_chain
-from services.identity.audit_log.domain import Cut, Link
+from services.identity.core.audit_log import cli_listing, hash_chain
+from services.identity.core.audit_log.domain import Cut, Link
 
 BROKEN = 1
 

@@ -21,8 +21,8 @@ from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of
 from gateway.i18n import CATALOGUES, Catalogue
 from services.cases.city import commands, queries
-from services.identity.staff import bulk_import
-from services.identity.staff import queries as staff_queries
+from services.identity.people.staff import bulk_import
+from services.identity.people.staff import queries as staff_queries
 
 
 class Databases:

@@ -13,14 +13,14 @@ from cli.commands.staff_role_mapping import staff
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.key_value_options import pairs
 from contracts.errors import NotFound
-from services.identity.accounts.domain import LOCALES
-from services.identity.auth_factors import sign_in_methods
-from services.identity.staff import role_sync
-from services.identity.upstreams import commands, store, trial_sign_in
-from services.identity.upstreams.base import HasHealthCheck, Kind, NotSignedIn, Options
-from services.identity.upstreams.domain import PURPOSE
-from services.identity.upstreams.http_client import TIMEOUT_SECONDS, open_client
-from services.identity.upstreams.providers.registry import KINDS
+from services.identity.authentication.auth_factors import sign_in_methods
+from services.identity.authentication.upstreams import commands, store, trial_sign_in
+from services.identity.authentication.upstreams.base import HasHealthCheck, Kind, NotSignedIn, Options
+from services.identity.authentication.upstreams.domain import PURPOSE
+from services.identity.authentication.upstreams.http_client import TIMEOUT_SECONDS, open_client
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core.accounts.domain import LOCALES
+from services.identity.people.staff import role_sync
 
 _ADVICE = {
     "secret": "Compare our id and secret with those that are registered there.",

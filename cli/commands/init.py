@@ -7,7 +7,7 @@ import click
 from cli.commands.clients import save_platform_clients
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import operator_settings
-from services.identity.initial_setup import commands
+from services.identity.people.initial_setup import commands
 
 
 @click.command()

@@ -34,7 +34,7 @@ from services.cases.documents.results.backfill import rehash
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 from services.identity.oauth import signing_keys
 from services.identity.oauth.signing_keys import StoredKey
-from services.identity.persons import key_rotation as persons
+from services.identity.people.persons import key_rotation as persons
 from services.notify.channels.web_push_request import new_key, public_key_of
 
 

@@ -41,12 +41,12 @@ from services.cases.integrations.legacy_import.item_matching import ItemMatcher
 from services.cases.integrations.legacy_import.legacy_case import LegacyCase
 from services.cases.integrations.legacy_import.open_case_selection import find_running
 from services.cases.rules.workflow.deadlines import Escalation, Rules
-from services.identity.assurance import TAKE_OVER
-from services.identity.identifiers.unclaimed_accounts import find_accounts
-from services.identity.persons.account_provisioning import find_or_open
-from services.identity.persons.id_documents import Card, read_card
-from services.identity.text_validation import is_same_name
-from services.identity.transaction import Call
+from services.identity.core.assurance import TAKE_OVER
+from services.identity.core.identifiers.unclaimed_accounts import find_accounts
+from services.identity.core.text_validation import is_same_name
+from services.identity.core.transaction import Call
+from services.identity.people.persons.account_provisioning import find_or_open
+from services.identity.people.persons.id_documents import Card, read_card
 
 if TYPE_CHECKING:
     from cli.commands.legacy_import_files import FileImport

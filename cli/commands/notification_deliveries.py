@@ -15,11 +15,11 @@ from cli.common import existence_checks
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import identity_database
 from contracts import access, typed
-from services.identity.accounts.domain import normalize_username
-from services.identity.accounts.roles import OPERATOR
-from services.identity.audit_log.commands import record_access
-from services.identity.audit_log.domain import administrative_access
-from services.identity.staff.store import find_subject
+from services.identity.core.accounts.domain import normalize_username
+from services.identity.core.accounts.roles import OPERATOR
+from services.identity.core.audit_log.commands import record_access
+from services.identity.core.audit_log.domain import administrative_access
+from services.identity.people.staff.store import find_subject
 from services.notify import delivery_tracking
 from services.notify.delivery_tracking import Filters
 

@@ -13,8 +13,8 @@ from cli.common.identity_context import identity_call, vault
 from cli.common.settings_and_databases import operator_settings
 from contracts.errors import NotFound
 from contracts.responses.staff_invitations import MAX_SLIPS, Slip
-from services.identity.accounts.domain import LOCALES
-from services.identity.staff import invitations, queries
+from services.identity.core.accounts.domain import LOCALES
+from services.identity.people.staff import invitations, queries
 
 _NOT_INVITED = "{} has no invitation: the account is disabled, or in use (see `onehall user recover`)"
 

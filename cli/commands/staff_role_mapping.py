@@ -13,15 +13,15 @@ import click
 from chassis.util import yaml_files
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
-from services.identity.accounts.roles import Post
+from services.identity.authentication.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
+from services.identity.authentication.upstreams.http_client import open_client
+from services.identity.core.accounts.roles import Post
+from services.identity.core.transaction import Call
 from services.identity.notices import staff_sync_plan
 from services.identity.notices.staff_refresh_token_check import Calls
 from services.identity.notices.staff_sync_plan import SyncPlan
-from services.identity.staff import role_mapping_store, role_sync
-from services.identity.staff.role_mapping_rules import Change, Person, Rules, read_rules
-from services.identity.transaction import Call
-from services.identity.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
-from services.identity.upstreams.http_client import open_client
+from services.identity.people.staff import role_mapping_store, role_sync
+from services.identity.people.staff.role_mapping_rules import Change, Person, Rules, read_rules
 
 
 @click.command()

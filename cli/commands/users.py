@@ -19,12 +19,12 @@ from cli.common.identity_context import identity_call, user_name_of
 from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.actors import STAFF_ROLES
 from contracts.encodings import decode
-from services.identity import account_creation
-from services.identity.accounts.domain import Account
-from services.identity.accounts.roles import Post
-from services.identity.identifiers.domain import Particulars
-from services.identity.staff import commands as staff
-from services.identity.staff import onboarding, queries, sign_in_diagnosis
+from services.identity.core import account_creation
+from services.identity.core.accounts.domain import Account
+from services.identity.core.accounts.roles import Post
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.people.staff import commands as staff
+from services.identity.people.staff import onboarding, queries, sign_in_diagnosis
 
 _ROLE = click.Choice(STAFF_ROLES)
 

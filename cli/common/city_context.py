@@ -16,7 +16,7 @@ from services.cases.catalogue import cache
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory, store, translations
 from services.cases.city.edit_context import Editing
-from services.identity.staff import queries as staff_queries
+from services.identity.people.staff import queries as staff_queries
 
 
 class CitySettings(BaseSettings):

@@ -10,7 +10,7 @@ from chassis.db.database import Database, Session
 from cli.common.settings_and_databases import cases_database, identity_database
 from contracts import topology
 from contracts.errors import NotFound
-from services.identity import store
+from services.identity.core import store
 
 _HAS_CASE = text("SELECT EXISTS (SELECT FROM cases WHERE number = :subject)")
 _HAS_ACCOUNT = text("SELECT EXISTS (SELECT FROM accounts WHERE subject = :subject)")

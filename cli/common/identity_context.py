@@ -18,11 +18,11 @@ from chassis.db.database import Session
 from cli.common.settings_and_databases import identity_database, operator_settings
 from contracts.access import COMMAND_LINE
 from contracts.actors import Actor
-from services.identity.encryption import Cipher, DecryptionError, InvalidEncryptionKey
-from services.identity.identifiers.vault import Vault
-from services.identity.key_derivation import Keys
-from services.identity.staff import queries
-from services.identity.transaction import Call, Configuration
+from services.identity.core.encryption import Cipher, DecryptionError, InvalidEncryptionKey
+from services.identity.core.identifiers.vault import Vault
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
+from services.identity.people.staff import queries
 
 
 def operator_actor() -> Actor:

@@ -12,11 +12,11 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities
 from cli.common.identity_context import identity_call
+from services.identity.authentication.upstreams import commands, store
+from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.demo_external_logins import WECOM, ZHELIBAN, logins, posts
-from services.identity.staff import role_sync
-from services.identity.staff.role_mapping_rules import Rules
-from services.identity.upstreams import commands, store
-from services.identity.upstreams.providers.registry import KINDS
+from services.identity.people.staff import role_sync
+from services.identity.people.staff.role_mapping_rules import Rules
 
 CITIZEN, OFFICER = "王小明", "钱伟"
 _PAGES = {CITIZEN: (ZHELIBAN, "/account/"), OFFICER: (WECOM, "/department/")}

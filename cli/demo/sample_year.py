@@ -36,10 +36,10 @@ from gateway.files.store import FileStore
 from services.cases.catalogue import cache
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import aggregation
-from services.identity.assurance import TAKE_OVER
-from services.identity.persons.account_provisioning import find_or_open
-from services.identity.persons.id_documents import read_card
-from services.identity.staff.queries import find
+from services.identity.core.assurance import TAKE_OVER
+from services.identity.people.persons.account_provisioning import find_or_open
+from services.identity.people.persons.id_documents import read_card
+from services.identity.people.staff.queries import find
 from services.rating.settings import RatingSettings
 from services.rating.topics.nightly_job import group_month
 from services.rating.transaction import Transaction as RatingTransaction

@@ -17,7 +17,7 @@ from services.cases.core.partners.demo import seed_partner
 from services.cases.documents.evidence_sources.demo import seed_registers
 from services.cases.integrations.subscriptions import commands as subscriptions
 from services.identity import commands
-from services.identity.accounts.domain import DemoDataInProduction
+from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.demo import DEPARTMENTS
 
 

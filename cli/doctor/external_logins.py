@@ -11,8 +11,8 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import identity_database
 from cli.doctor.dependency_reports import DependencyReport
-from services.identity.staff import role_mapping_store
-from services.identity.upstreams import store
+from services.identity.authentication.upstreams import store
+from services.identity.people.staff import role_mapping_store
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import cases_database, identity_database
 from services.cases.catalogue import store as catalogue
-from services.identity.initial_setup import store as accounts
+from services.identity.people.initial_setup import store as accounts
 
 
 def find() -> list[Finding]:

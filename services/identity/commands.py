@@ -13,36 +13,37 @@ from typing import Any
 from chassis.db import cooldown_keys, feature_gates
 from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
-from services.identity import demo, platform_clients, store
-from services.identity.account_creation import register_account, require_own_name
-from services.identity.account_recovery import store as recovery_store
-from services.identity.accounts.domain import DemoDataInProduction
-from services.identity.assurance import CHECKED, IN_PERSON, REGISTRY
-from services.identity.auth_factors import store as factor_store
-from services.identity.clients.domain import Client, require_valid_client
-from services.identity.companies import representatives
-from services.identity.companies import store as companies
-from services.identity.companies.domain import RELEASE, Licence
-from services.identity.counter_presence import store as presence_store
-from services.identity.device_flow import store as device_store
-from services.identity.encryption import hash_secret, new_secret
-from services.identity.form_recovery import store as unsent_store
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import ID_NUMBER, Particulars
-from services.identity.initial_setup import store as first_operator_store
-from services.identity.mandate_requests import store as request_store
+from services.identity import demo
+from services.identity.authentication.auth_factors import store as factor_store
+from services.identity.authentication.counter_presence import store as presence_store
+from services.identity.authentication.device_flow import store as device_store
+from services.identity.authentication.otp import store as code_store
+from services.identity.authentication.security_notices import store as notice_store
+from services.identity.authentication.sessions import commands as sessions
+from services.identity.authentication.upstreams import store as upstream_store
+from services.identity.core import platform_clients, store
+from services.identity.core.account_creation import register_account, require_own_name
+from services.identity.core.accounts.domain import DemoDataInProduction
+from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
+from services.identity.core.clients.domain import Client, require_valid_client
+from services.identity.core.encryption import hash_secret, new_secret
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import ID_NUMBER, Particulars
+from services.identity.core.rate_limits import store as limit_store
+from services.identity.core.transaction import Call, Transaction
+from services.identity.delegation.companies import representatives
+from services.identity.delegation.companies import store as companies
+from services.identity.delegation.companies.domain import RELEASE, Licence
+from services.identity.delegation.mandate_requests import store as request_store
+from services.identity.login.form_recovery import store as unsent_store
 from services.identity.oauth import signing_keys
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.clients import registration_store
 from services.identity.oauth.clients.client_keys import ClientKeysInvalid, usable_keys
-from services.identity.otp import store as code_store
-from services.identity.persons import registration_store as registrations_under_way
-from services.identity.rate_limits import store as limit_store
-from services.identity.security_notices import store as notice_store
-from services.identity.sessions import commands as sessions
-from services.identity.transaction import Call, Transaction
-from services.identity.upstreams import store as upstream_store
-from services.identity.web_sessions import counter_visits
+from services.identity.oauth.web_sessions import counter_visits
+from services.identity.people.account_recovery import store as recovery_store
+from services.identity.people.initial_setup import store as first_operator_store
+from services.identity.people.persons import registration_store as registrations_under_way
 
 
 def add_client(session: Session, client: Client) -> None:

@@ -8,10 +8,10 @@ from dataclasses import replace
 from contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
 from contracts.id_numbers import with_check_digit
-from services.identity import platform_clients
-from services.identity.accounts.domain import Account
-from services.identity.clients.domain import CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
-from services.identity.identifiers.domain import Particulars
+from services.identity.core import platform_clients
+from services.identity.core.accounts.domain import Account
+from services.identity.core.clients.domain import CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
+from services.identity.core.identifiers.domain import Particulars
 
 PASSWORD = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
 CLIENT_SECRET = "onehall-demo-secret"  # noqa: S105

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from services.identity.accounts.roles import Post
+from services.identity.core.accounts.roles import Post
 from services.identity.demo import DEPARTMENTS
 
 ZHELIBAN, WECOM = "zheliban", "wecom"

@@ -11,27 +11,27 @@ from __future__ import annotations
 from typing import Final
 
 from chassis.db.key_rotation import EncryptedColumn
-from services.identity import tables
-from services.identity.access_disputes.domain import PURPOSE as ACCESS_DISPUTES
-from services.identity.audit_log import hash_chain as access_log
-from services.identity.audit_log import prune_records
-from services.identity.audit_log import tables as access_log_tables
-from services.identity.audit_log.tables import reports
-from services.identity.auth_factors.domain import KEY_PURPOSE as FACTORS
-from services.identity.auth_factors.tables import totp_factors
-from services.identity.form_recovery.domain import PURPOSE as UNSENT_FORMS
-from services.identity.form_recovery.tables import unsent_forms
-from services.identity.otp.tables import one_time_codes
-from services.identity.persons.tables import registrations
-from services.identity.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
-from services.identity.postal_addresses.tables import postal_addresses
-from services.identity.push_endpoints.domain import PURPOSE as ENDPOINTS
-from services.identity.push_endpoints.tables import endpoints
-from services.identity.staff.role_sync import PURPOSE as OFFICES
-from services.identity.staff.tables import office_posts
-from services.identity.upstreams.domain import ARRIVALS
-from services.identity.upstreams.domain import PURPOSE as UPSTREAMS
-from services.identity.upstreams.tables import upstream_arrivals, upstreams
+from services.identity.authentication.auth_factors.domain import KEY_PURPOSE as FACTORS
+from services.identity.authentication.auth_factors.tables import totp_factors
+from services.identity.authentication.otp.tables import one_time_codes
+from services.identity.authentication.push_endpoints.domain import PURPOSE as ENDPOINTS
+from services.identity.authentication.push_endpoints.tables import endpoints
+from services.identity.authentication.upstreams.domain import ARRIVALS
+from services.identity.authentication.upstreams.domain import PURPOSE as UPSTREAMS
+from services.identity.authentication.upstreams.tables import upstream_arrivals, upstreams
+from services.identity.core import tables
+from services.identity.core.audit_log import hash_chain as access_log
+from services.identity.core.audit_log import prune_records
+from services.identity.core.audit_log import tables as access_log_tables
+from services.identity.core.audit_log.tables import reports
+from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
+from services.identity.delegation.postal_addresses.tables import postal_addresses
+from services.identity.login.form_recovery.domain import PURPOSE as UNSENT_FORMS
+from services.identity.login.form_recovery.tables import unsent_forms
+from services.identity.people.access_disputes.domain import PURPOSE as ACCESS_DISPUTES
+from services.identity.people.persons.tables import registrations
+from services.identity.people.staff.role_sync import PURPOSE as OFFICES
+from services.identity.people.staff.tables import office_posts
 
 ENCRYPTED_COLUMNS: Final = (
     EncryptedColumn(tables.signing_keys, "private_key", "kid", "signing-keys", is_long_lived=False),

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from chassis.db.database import Session
-from services.identity import store
-from services.identity.clients.domain import Client
+from services.identity.core import store
+from services.identity.core.clients.domain import Client
 
 
 def list_subscribers(session: Session) -> list[Client]:

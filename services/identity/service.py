@@ -17,33 +17,35 @@ from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import NotPermitted, ServiceUnavailable
-from services.identity import broker_permissions, commands, metrics, queries
-from services.identity.access_disputes.service import AccessDisputeEntrypoints
-from services.identity.account_recovery.service import RecoveryEntrypoints
-from services.identity.audit_log.service import AccessLogEntrypoints
-from services.identity.auth_factors.service import FactorEntrypoints
-from services.identity.broker_connections import ConnectionCloser
-from services.identity.broker_management import Management
-from services.identity.companies.service import CompanyEntrypoints
-from services.identity.counter_presence.service import PresenceEntrypoints
-from services.identity.form_recovery.service import FormRecoveryEntrypoints
-from services.identity.initial_setup.service import NewPlatformEntrypoints
+from services.identity import commands, queries
+from services.identity.authentication.auth_factors.service import FactorEntrypoints
+from services.identity.authentication.counter_presence.service import PresenceEntrypoints
+from services.identity.authentication.otp.service import CodeEntrypoints
+from services.identity.authentication.push_endpoints.service import EndpointEntrypoints
+from services.identity.authentication.security_notices.service import NoticeEntrypoints
+from services.identity.authentication.sessions.service import SessionEntrypoints
+from services.identity.authentication.upstreams import login_buttons
+from services.identity.broker import permissions
+from services.identity.broker.connections import ConnectionCloser
+from services.identity.broker.management import Management
+from services.identity.core import metrics
+from services.identity.core.audit_log.service import AccessLogEntrypoints
+from services.identity.delegation.companies.service import CompanyEntrypoints
+from services.identity.delegation.mandate_requests.service import MandateRequestEntrypoints
+from services.identity.delegation.mandates.service import MandateEntrypoints
+from services.identity.delegation.postal_addresses.service import PostalEntrypoints
+from services.identity.login.form_recovery.service import FormRecoveryEntrypoints
 from services.identity.login.service import SignInEntrypoints
-from services.identity.mandate_requests.service import MandateRequestEntrypoints
-from services.identity.mandates.service import MandateEntrypoints
 from services.identity.notices import store as notices
 from services.identity.oauth.service import ProtocolEntrypoints
-from services.identity.otp.service import CodeEntrypoints
-from services.identity.person_search.service import PersonSearchEntrypoints
-from services.identity.persons.service import PersonEntrypoints
-from services.identity.postal_addresses.service import PostalEntrypoints
-from services.identity.push_endpoints.service import EndpointEntrypoints
-from services.identity.security_notices.service import NoticeEntrypoints
-from services.identity.sessions.service import SessionEntrypoints
+from services.identity.oauth.web_sessions.service import WebSessionEntrypoints
+from services.identity.people.access_disputes.service import AccessDisputeEntrypoints
+from services.identity.people.account_recovery.service import RecoveryEntrypoints
+from services.identity.people.initial_setup.service import NewPlatformEntrypoints
+from services.identity.people.person_search.service import PersonSearchEntrypoints
+from services.identity.people.persons.service import PersonEntrypoints
+from services.identity.people.staff.service import StaffEntrypoints
 from services.identity.settings import IdentitySettings
-from services.identity.staff.service import StaffEntrypoints
-from services.identity.upstreams import login_buttons
-from services.identity.web_sessions.service import WebSessionEntrypoints
 
 
 class ConnectionCloserProvider(DependencyProvider):
@@ -121,6 +123,4 @@ class IdentityService(
 
     @timer(interval=scaled(60))
     def judge_broker_rights(self) -> None:
-        broker_permissions.check_permissions(
-            self.settings.broker_management_url.get_secret_value(), self.settings.vhost
-        )
+        permissions.check_permissions(self.settings.broker_management_url.get_secret_value(), self.settings.vhost)

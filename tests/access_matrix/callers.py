@@ -20,9 +20,9 @@ import httpx2
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.auth.channels import VISIT_CHANNEL
-from services.identity.companies.domain import TOKEN_TYPE as MEMBERSHIP
+from services.identity.delegation.companies.domain import TOKEN_TYPE as MEMBERSHIP
+from services.identity.delegation.mandates.domain import TOKEN_TYPE as MANDATE
 from services.identity.demo import PARTICULARS
-from services.identity.mandates.domain import TOKEN_TYPE as MANDATE
 
 PEOPLE = {
     "citizen": "citizen",

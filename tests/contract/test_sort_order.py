@@ -26,7 +26,7 @@ OTHER_KEYS = {
     "services/notify/bulletins/public_search.py": {"1"},
     "services/cases/documents/results/store.py": {"paper"},
     "services/cases/reports/statistics/evidence.py": {"paper"},
-    "services/identity/mandates/store.py": {"principal"},
+    "services/identity/delegation/mandates/store.py": {"principal"},
     "services/rating/encounters/burst_detection.py": {"burst"},
     # a key under another name
     "services/cases/core/joint_parts/store.py": {"part_entry"},

@@ -16,7 +16,7 @@ from argon2 import PasswordHasher
 
 from chassis.db.database import Database
 from onehall.local.platform import Platform
-from services.identity import password_hashing
+from services.identity.core import password_hashing
 from tests.support.checks import rollback_leaks
 from tests.support.factories.webhooks import Hooks
 from tests.support.fakes.webhook_endpoint import Endpoint, listening

@@ -28,7 +28,7 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.withdrawal import require_items
 from services.cases.item_editing.opening import commands, queries
-from services.identity.staff import store as staff
+from services.identity.people.staff import store as staff
 
 _IS_OPEN: Final = ("open", "long-form", "part")
 _REASONS: Final = {

@@ -1,7 +1,7 @@
 """Security settings: how people sign in, and how they change this: their password, second factors, and recovery codes.
 
 RPCs to `identity` use the browser's session at the provider and not the token of the web channel, since no token may
-change anything here (`services.identity.auth_factors.reauthentication`).
+change anything here (`services.identity.authentication.auth_factors.reauthentication`).
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 requested in it.
 
 People go back and ask again, and a text message may be late. So a cookie identifies the browser for some minutes, and
-`identity` accepts each code that was sent for it, until one of them is used (`services/identity/otp`).
+`identity` accepts each code that was sent for it, until one of them is used (`services/identity/authentication/otp`).
 """
 
 from __future__ import annotations

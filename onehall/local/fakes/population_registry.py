@@ -10,7 +10,7 @@ behaves, so that you can try each case by hand:
 - 1894: it responds after 20 seconds, when nobody waits any more
 - any other year: the number belongs to nobody
 
-`services.identity.persons.registry_client` sends it the requests. The same process also serves the registers of
+`services.identity.people.persons.registry_client` sends it the requests. The same process also serves the registers of
 evidence (`onehall.local.fakes.evidence_registries`) under other paths, and `services.cases.registries` queries those.
 """
 

@@ -1,4 +1,5 @@
-"""A fake of 企业微信 (WeCom) on a local platform. The requests come from `services.identity.upstreams.providers.wecom`.
+"""A fake of 企业微信 (WeCom) on a local platform. The requests come from
+`services.identity.authentication.upstreams.providers.wecom`.
 
 The page `/contacts` lists who works at the office, and lets them leave.
 """

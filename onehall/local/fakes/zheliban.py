@@ -1,4 +1,5 @@
-"""A fake of 浙里办 on a local platform. The requests come from `services.identity.upstreams.providers.zheliban`."""
+"""A fake of 浙里办 on a local platform. The requests come from
+`services.identity.authentication.upstreams.providers.zheliban`."""
 
 from __future__ import annotations
 

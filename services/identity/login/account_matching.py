@@ -8,15 +8,15 @@ A guess opens nothing: the person signs in to the account with all its factors.
 from __future__ import annotations
 
 from contracts.identity_documents import is_renewable
-from services.identity.account_recovery.store import get_account_with_password
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import EMAIL, PHONE, normalize
-from services.identity.staff import role_mapping_store
-from services.identity.staff.store import has_member_named
-from services.identity.transaction import Transaction
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.domain import NOT_FOR
-from services.identity.upstreams.encrypted_response import UpstreamResponse
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.domain import NOT_FOR
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import EMAIL, PHONE, normalize
+from services.identity.core.transaction import Transaction
+from services.identity.people.account_recovery.store import get_account_with_password
+from services.identity.people.staff import role_mapping_store
+from services.identity.people.staff.store import has_member_named
 
 NUMBER, STAFF = "number", "staff"
 _MAX_CLAIMS = 5

@@ -11,22 +11,22 @@ from typing import Any, Final
 
 from contracts import security
 from contracts.errors import SessionEnded, SignInRefused
-from services.identity.auth_factors import store
-from services.identity.auth_factors.domain import BY_MESSAGE, KNOWLEDGE, PendingSignIn
-from services.identity.encryption import new_secret
-from services.identity.identifiers.domain import PHONE, require_normalized
+from services.identity.authentication.auth_factors import store
+from services.identity.authentication.auth_factors.domain import BY_MESSAGE, KNOWLEDGE, PendingSignIn
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.core.encryption import new_secret
+from services.identity.core.identifiers.domain import PHONE, require_normalized
+from services.identity.core.rate_limits import limiter
+from services.identity.core.rate_limits import store as limit_store
+from services.identity.core.rate_limits.domain import KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
+from services.identity.core.transaction import Call, Transaction
 from services.identity.login import by_otp, two_factor
 from services.identity.login.browser_session import Browser
 from services.identity.oauth import device_sign_in
 from services.identity.oauth.domain import TokenFamily
 from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import issue_tokens
-from services.identity.rate_limits import limiter
-from services.identity.rate_limits import store as limit_store
-from services.identity.rate_limits.domain import KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
-from services.identity.security_notices.commands import notify_change
-from services.identity.transaction import Call, Transaction
-from services.identity.web_sessions.commands import save_web_session
+from services.identity.oauth.web_sessions.commands import save_web_session
 
 CLIENT: Final = "kiosk"
 SCOPE: Final = "openid cases offline_access"

@@ -11,14 +11,14 @@ from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.errors import SignInRefused
 from contracts.events import SignedIn
-from services.identity import store
-from services.identity.account_recovery import waiting_period
-from services.identity.auth_factors.domain import has_no_password
-from services.identity.encryption import new_secret
+from services.identity.authentication.auth_factors.domain import has_no_password
+from services.identity.authentication.sessions import commands as sessions
+from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE, BrowserSession
+from services.identity.core import store
+from services.identity.core.encryption import new_secret
+from services.identity.core.transaction import Transaction
 from services.identity.oauth.http import Parameters
-from services.identity.sessions import commands as sessions
-from services.identity.sessions.domain import SESSION_ABSOLUTE, BrowserSession
-from services.identity.transaction import Transaction
+from services.identity.people.account_recovery import waiting_period
 
 
 @dataclass(frozen=True, slots=True)

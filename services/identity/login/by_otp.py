@@ -13,21 +13,21 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import Fault, InvalidInput, SignInRefused
-from services.identity import password_hashing
-from services.identity import store as identity_store
-from services.identity.accounts.domain import LOCALES
-from services.identity.auth_factors import id_number_challenge, store
-from services.identity.auth_factors.domain import BY_MESSAGE, STEP_LIFETIME, PendingSignIn, kinds_after
-from services.identity.encryption import hash_secret, new_secret
-from services.identity.identifiers import lookup
+from services.identity.authentication.auth_factors import id_number_challenge, store
+from services.identity.authentication.auth_factors.domain import BY_MESSAGE, STEP_LIFETIME, PendingSignIn, kinds_after
+from services.identity.authentication.otp.commands import check_code
+from services.identity.authentication.otp.domain import MAX_A_DAY_TO_ADDRESS, SMS
+from services.identity.authentication.otp.sending import Allowance, send_to
+from services.identity.core import password_hashing
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import LOCALES
+from services.identity.core.encryption import hash_secret, new_secret
+from services.identity.core.identifiers import lookup
+from services.identity.core.rate_limits import limiter
+from services.identity.core.rate_limits.device_cookies import KNOWN_DEVICES, find_device
+from services.identity.core.rate_limits.domain import SIGN_IN_CODE
+from services.identity.core.transaction import Call, Transaction
 from services.identity.login.browser_session import Browser
-from services.identity.otp.commands import check_code
-from services.identity.otp.domain import MAX_A_DAY_TO_ADDRESS, SMS
-from services.identity.otp.sending import Allowance, send_to
-from services.identity.rate_limits import limiter
-from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, find_device
-from services.identity.rate_limits.domain import SIGN_IN_CODE
-from services.identity.transaction import Call, Transaction
 
 PURPOSE = "sign-in"
 MAX_CODES_PER_DAY = 3

@@ -19,18 +19,24 @@ from chassis.db import cooldown_keys
 from contracts import security
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput, SignInRefused
-from services.identity.account_recovery.waiting_period import lock as lock_recoveries
-from services.identity.auth_factors import store
-from services.identity.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
-from services.identity.auth_factors.passkeys import SIGN_IN, begin_ceremony, descriptor, parse, require_relying_party
-from services.identity.encryption import hash_secret
+from services.identity.authentication.auth_factors import store
+from services.identity.authentication.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
+from services.identity.authentication.auth_factors.passkeys import (
+    SIGN_IN,
+    begin_ceremony,
+    descriptor,
+    parse,
+    require_relying_party,
+)
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.core.encryption import hash_secret
+from services.identity.core.rate_limits.domain import PASSKEY_IP
+from services.identity.core.rate_limits.limiter import enforce_rate_limit
+from services.identity.core.store import lock_account
+from services.identity.core.transaction import Call, Transaction
 from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser, open_session
-from services.identity.rate_limits.domain import PASSKEY_IP
-from services.identity.rate_limits.limiter import enforce_rate_limit
-from services.identity.security_notices.commands import notify_change
-from services.identity.store import lock_account
-from services.identity.transaction import Call, Transaction
+from services.identity.people.account_recovery.waiting_period import lock as lock_recoveries
 
 _CLONE_NOTICE_INTERVAL = timedelta(days=1)
 

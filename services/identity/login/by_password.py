@@ -9,11 +9,11 @@ from typing import Any
 
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput, SignInRefused
-from services.identity import password_hashing, store
-from services.identity.accounts.domain import normalize_username
+from services.identity.core import password_hashing, store
+from services.identity.core.accounts.domain import normalize_username
+from services.identity.core.transaction import Call
 from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.transaction import Call
 
 
 def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[str, Any]:

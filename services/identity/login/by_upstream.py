@@ -14,28 +14,28 @@ from typing import Any
 from chassis.db import cooldown_keys
 from contracts import security
 from contracts.errors import SignInRefused
-from services.identity import metrics, password_hashing
-from services.identity import store as identity_store
-from services.identity.account_recovery import store as recovery_store
-from services.identity.account_recovery import waiting_period
-from services.identity.accounts.domain import Account
-from services.identity.auth_factors.domain import MULTI, UPSTREAM
-from services.identity.auth_factors.sign_in_methods import can_confirm_by_phone
-from services.identity.auth_factors.upstream_links import link
-from services.identity.identifiers import store as persons
+from services.identity.authentication.auth_factors.domain import MULTI, UPSTREAM
+from services.identity.authentication.auth_factors.sign_in_methods import can_confirm_by_phone
+from services.identity.authentication.auth_factors.upstream_links import link
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.authentication.upstreams import encrypted_response, store
+from services.identity.authentication.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, Refusal, Why
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.core import metrics, password_hashing
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as persons
+from services.identity.core.text_validation import is_name
+from services.identity.core.transaction import Transaction
+from services.identity.delegation.mandates import store as mandates
 from services.identity.login import account_matching, two_factor, upstream_accounts
 from services.identity.login.browser_session import Browser
 from services.identity.login.pending_upstream_logins import Arrival, document_of, save_arrival, take_arrival
 from services.identity.login.upstream_name_sync import sync_name
-from services.identity.mandates import store as mandates
-from services.identity.persons import account_merge
-from services.identity.security_notices.commands import notify_change
-from services.identity.staff.role_sync import sync_roles_at_sign_in
-from services.identity.text_validation import is_name
-from services.identity.transaction import Transaction
-from services.identity.upstreams import encrypted_response, store
-from services.identity.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, Refusal, Why
-from services.identity.upstreams.encrypted_response import UpstreamResponse
+from services.identity.people.account_recovery import store as recovery_store
+from services.identity.people.account_recovery import waiting_period
+from services.identity.people.persons import account_merge
+from services.identity.people.staff.role_sync import sync_roles_at_sign_in
 
 log = logging.getLogger(__name__)
 

@@ -10,16 +10,16 @@ from typing import Any
 
 from contracts import identity_documents
 from contracts.errors import SessionEnded
-from services.identity import store as identity_store
-from services.identity.counter_presence.domain import mask_name
-from services.identity.encryption import hash_secret, new_secret
-from services.identity.identifiers.domain import mask
+from services.identity.authentication.counter_presence.domain import mask_name
+from services.identity.authentication.upstreams import encrypted_response, store
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.domain import ARRIVALS, Why
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.core import store as identity_store
+from services.identity.core.encryption import hash_secret, new_secret
+from services.identity.core.identifiers.domain import mask
+from services.identity.core.transaction import Transaction
 from services.identity.login import account_matching
-from services.identity.transaction import Transaction
-from services.identity.upstreams import encrypted_response, store
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.domain import ARRIVALS, Why
-from services.identity.upstreams.encrypted_response import UpstreamResponse
 
 LIFETIME = timedelta(minutes=30)
 """How long a person who came back from an upstream has to answer our question. Some sign in to another account in the

@@ -9,16 +9,16 @@ from typing import Any
 
 from contracts import security
 from contracts.errors import SignInRefused
-from services.identity import password_hashing
-from services.identity import store as identity_store
-from services.identity.identifiers import lookup
-from services.identity.identifiers.lookup import Person
-from services.identity.rate_limits import device_cookies, limiter, store
-from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
-from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT, SIGN_IN_DEVICE, SIGN_IN_IP
-from services.identity.rate_limits.store import Bucket
-from services.identity.security_notices.commands import notify_change
-from services.identity.transaction import Call, Transaction
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.core import password_hashing
+from services.identity.core import store as identity_store
+from services.identity.core.identifiers import lookup
+from services.identity.core.identifiers.lookup import Person
+from services.identity.core.rate_limits import device_cookies, limiter, store
+from services.identity.core.rate_limits.device_cookies import KNOWN_DEVICES
+from services.identity.core.rate_limits.domain import SIGN_IN_ACCOUNT, SIGN_IN_DEVICE, SIGN_IN_IP
+from services.identity.core.rate_limits.store import Bucket
+from services.identity.core.transaction import Call, Transaction
 
 SignIn = Callable[[str], dict[str, Any]]
 """A function that signs in the account with this user name, or raises `SignInRefused`."""

@@ -6,14 +6,14 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import SessionEnded
-from services.identity import store as identity_store
-from services.identity.auth_factors import enrolment, passkeys, store
-from services.identity.auth_factors.domain import PASSKEY, TOTP
-from services.identity.auth_factors.passkeys import NewPasskey
-from services.identity.encryption import hash_secret
+from services.identity.authentication.auth_factors import enrolment, passkeys, store
+from services.identity.authentication.auth_factors.domain import PASSKEY, TOTP
+from services.identity.authentication.auth_factors.passkeys import NewPasskey
+from services.identity.core import store as identity_store
+from services.identity.core.encryption import hash_secret
+from services.identity.core.transaction import Call, Transaction
 from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.transaction import Call, Transaction
 
 
 def begin_required_totp(tx: Transaction, pending: str) -> dict[str, str]:

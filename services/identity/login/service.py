@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.runtime.rpc import rpc
-from services.identity.auth_factors.passkeys import NewPasskey
-from services.identity.base import rpc_in_transaction
+from services.identity.authentication.auth_factors.passkeys import NewPasskey
+from services.identity.core.base import rpc_in_transaction
+from services.identity.core.transaction import Call
 from services.identity.login import (
     at_kiosk,
     by_otp,
@@ -21,7 +22,6 @@ from services.identity.login import (
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in, remember_device
 from services.identity.oauth.base import ProviderBase
-from services.identity.transaction import Call
 
 
 class SignInEntrypoints(ProviderBase):

@@ -8,10 +8,8 @@ from datetime import datetime
 from typing import Any
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused
-from services.identity import store as identity_store
-from services.identity.accounts.domain import Account
-from services.identity.auth_factors import code_verification, id_number_challenge, recovery_codes, store
-from services.identity.auth_factors.domain import (
+from services.identity.authentication.auth_factors import code_verification, id_number_challenge, recovery_codes, store
+from services.identity.authentication.auth_factors.domain import (
     ADDRESSED,
     BY_MESSAGE,
     KNOWLEDGE,
@@ -28,15 +26,17 @@ from services.identity.auth_factors.domain import (
     kinds_after,
     needs_second_factor,
 )
-from services.identity.encryption import hash_secret, new_secret
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import mask
+from services.identity.authentication.otp.commands import begin_with_code, check_code, issue_code
+from services.identity.authentication.otp.domain import ADDRESS_OF
+from services.identity.authentication.otp.sending import recipient_of
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import Account
+from services.identity.core.encryption import hash_secret, new_secret
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import mask
+from services.identity.core.rate_limits.domain import KNOWLEDGE as KNOWLEDGE_LIMIT
+from services.identity.core.transaction import Call, Transaction
 from services.identity.login.browser_session import Browser, open_session
-from services.identity.otp.commands import begin_with_code, check_code, issue_code
-from services.identity.otp.domain import ADDRESS_OF
-from services.identity.otp.sending import recipient_of
-from services.identity.rate_limits.domain import KNOWLEDGE as KNOWLEDGE_LIMIT
-from services.identity.transaction import Call, Transaction
 
 CODE_PURPOSE = "second-factor"
 

@@ -11,24 +11,24 @@ from contracts import identity_documents, typed
 from contracts.actors import SYSTEM
 from contracts.errors import Fault, InvalidInput
 from contracts.events import AccountRegistered
-from services.identity import password_hashing
-from services.identity import store as identity_store
-from services.identity.account_recovery import waiting_period
-from services.identity.accounts.domain import Account, new_username, require_valid_account
-from services.identity.assurance import CHECKED, IN_PERSON
-from services.identity.auth_factors.reauthentication import lock_fresh_owner
-from services.identity.auth_factors.sign_in_methods import has_password
-from services.identity.auth_factors.upstream_links import link
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, normalize
+from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
+from services.identity.authentication.auth_factors.sign_in_methods import has_password
+from services.identity.authentication.auth_factors.upstream_links import link
+from services.identity.authentication.upstreams import store
+from services.identity.authentication.upstreams.domain import NOT_FOR, Why
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.core import password_hashing
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import Account, new_username, require_valid_account
+from services.identity.core.assurance import CHECKED, IN_PERSON
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, normalize
+from services.identity.core.text_validation import is_name, is_same_name
+from services.identity.core.transaction import Transaction
 from services.identity.login.pending_upstream_logins import document_of, take_arrival
-from services.identity.persons import account_merge
-from services.identity.staff.role_sync import sync_roles_at_sign_in
-from services.identity.text_validation import is_name, is_same_name
-from services.identity.transaction import Transaction
-from services.identity.upstreams import store
-from services.identity.upstreams.domain import NOT_FOR, Why
-from services.identity.upstreams.encrypted_response import UpstreamResponse
+from services.identity.people.account_recovery import waiting_period
+from services.identity.people.persons import account_merge
+from services.identity.people.staff.role_sync import sync_roles_at_sign_in
 
 METHOD = "upstream"
 """The `method` that is saved if an upstream has checked the identity of a person."""

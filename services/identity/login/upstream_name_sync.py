@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from contracts import typed
-from services.identity import password_hashing
-from services.identity import store as identity_store
-from services.identity.accounts.domain import Account
-from services.identity.assurance import CHECKED
-from services.identity.identifiers import store as persons
+from services.identity.authentication.upstreams.base import Person
+from services.identity.core import password_hashing
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import Account
+from services.identity.core.assurance import CHECKED
+from services.identity.core.identifiers import store as persons
+from services.identity.core.transaction import Transaction
 from services.identity.login.pending_upstream_logins import document_of
-from services.identity.persons.id_documents import name_errors
-from services.identity.transaction import Transaction
-from services.identity.upstreams.base import Person
+from services.identity.people.persons.id_documents import name_errors
 
 
 def sync_name(tx: Transaction, account: Account, person: Person) -> Account:

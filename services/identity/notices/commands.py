@@ -17,13 +17,13 @@ from chassis.db.database import Session
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.ssrf_guard import Endpoint
-from services.identity import metrics
-from services.identity import store as identity_store
+from services.identity.authentication.sessions.domain import UNDELIVERABLE
+from services.identity.core import metrics
+from services.identity.core import store as identity_store
 from services.identity.notices import retry_policy, store
 from services.identity.notices.store import Notice, Snapshot
 from services.identity.oauth.logout_token import logout_token
 from services.identity.oauth.tokens import Issuer
-from services.identity.sessions.domain import UNDELIVERABLE
 
 log = logging.getLogger(__name__)
 

@@ -14,7 +14,7 @@ from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from chassis.util import clock
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
-from services.identity.encryption import Cipher
+from services.identity.core.encryption import Cipher
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.notices.settings import NoticeSettings
 from services.identity.notices.staff_sync_scheduler import run_staff_sync

@@ -7,10 +7,14 @@ from functools import lru_cache
 from threading import BoundedSemaphore
 from typing import Any
 
-from services.identity.persons.company_registry_client import company_registry
-from services.identity.persons.encrypted_registry_requests import RegistryAccess, decrypt_request, encrypt_response
-from services.identity.persons.registry_client import Outcome, Registry, open_registry
-from services.identity.transaction import Call
+from services.identity.core.transaction import Call
+from services.identity.people.persons.company_registry_client import company_registry
+from services.identity.people.persons.encrypted_registry_requests import (
+    RegistryAccess,
+    decrypt_request,
+    encrypt_response,
+)
+from services.identity.people.persons.registry_client import Outcome, Registry, open_registry
 
 MAX_CONCURRENCY = 50
 """How many requests may wait for the register at the same time. If there are more, the register is slow, and further

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import Result
-from services.identity.sessions.domain import UNDELIVERABLE
+from services.identity.authentication.sessions.domain import UNDELIVERABLE
 
 DELIVERED, REFUSED, RETRIED = "delivered", "refused", "retried"
 FINAL = (DELIVERED, REFUSED, UNDELIVERABLE)

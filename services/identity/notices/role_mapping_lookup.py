@@ -3,9 +3,9 @@
 
 from __future__ import annotations
 
-from services.identity.staff import role_mapping_store, role_sync
-from services.identity.staff.role_mapping_rules import Rules
-from services.identity.transaction import Transaction
+from services.identity.core.transaction import Transaction
+from services.identity.people.staff import role_mapping_store, role_sync
+from services.identity.people.staff.role_mapping_rules import Rules
 
 
 class StaffLookup:

@@ -11,11 +11,18 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import TypeVar
 
-from services.identity.staff import role_mapping_store, role_sync
-from services.identity.staff.role_mapping_rules import Person
-from services.identity.transaction import Call, Transaction
-from services.identity.upstreams.base import CodeRefused, NotSignedIn, Renews, Slow, Unavailable, Unreadable
-from services.identity.upstreams.http_client import TIMEOUT_SECONDS
+from services.identity.authentication.upstreams.base import (
+    CodeRefused,
+    NotSignedIn,
+    Renews,
+    Slow,
+    Unavailable,
+    Unreadable,
+)
+from services.identity.authentication.upstreams.http_client import TIMEOUT_SECONDS
+from services.identity.core.transaction import Call, Transaction
+from services.identity.people.staff import role_mapping_store, role_sync
+from services.identity.people.staff.role_mapping_rules import Person
 
 MAX_CONCURRENCY = 20
 """How many requests about single people may be sent to an upstream at the same time."""

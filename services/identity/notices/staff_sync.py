@@ -14,12 +14,12 @@ from dataclasses import replace
 import httpx2
 
 from chassis.observability import dependency_health
-from services.identity import metrics
+from services.identity.authentication.upstreams.base import NotSignedIn, UpstreamError
+from services.identity.authentication.upstreams.http_client import open_client
+from services.identity.core import metrics
 from services.identity.notices import staff_sync_plan
 from services.identity.notices.staff_refresh_token_check import Calls
-from services.identity.staff.role_mapping_store import Office
-from services.identity.upstreams.base import NotSignedIn, UpstreamError
-from services.identity.upstreams.http_client import open_client
+from services.identity.people.staff.role_mapping_store import Office
 
 log = logging.getLogger(__name__)
 

@@ -17,15 +17,22 @@ import httpx2
 
 from chassis.util import clock
 from contracts.errors import NotFound, ServiceUnavailable
+from services.identity.authentication.upstreams import store as upstream_store
+from services.identity.authentication.upstreams.base import (
+    HasDepartments,
+    ListsStaff,
+    Renews,
+    Slow,
+    Unreadable,
+    Upstream,
+)
+from services.identity.authentication.upstreams.commands import decrypt_options
+from services.identity.authentication.upstreams.domain import PURPOSE
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core.transaction import Call
 from services.identity.notices.staff_refresh_token_check import Calls, Checked, check_all, in_transaction
-from services.identity.staff import role_mapping_store, role_sync
-from services.identity.staff.role_mapping_rules import Change, Person, Rules, are_too_many, plan
-from services.identity.transaction import Call
-from services.identity.upstreams import store as upstream_store
-from services.identity.upstreams.base import HasDepartments, ListsStaff, Renews, Slow, Unreadable, Upstream
-from services.identity.upstreams.commands import decrypt_options
-from services.identity.upstreams.domain import PURPOSE
-from services.identity.upstreams.providers.registry import KINDS
+from services.identity.people.staff import role_mapping_store, role_sync
+from services.identity.people.staff.role_mapping_rules import Change, Person, Rules, are_too_many, plan
 
 log = logging.getLogger(__name__)
 

@@ -9,9 +9,9 @@ from datetime import timedelta
 
 from chassis.util.poll_intervals import scaled
 from contracts.errors import ServiceUnavailable
-from services.identity.staff import role_mapping_store
-from services.identity.staff.role_mapping_store import Office
-from services.identity.transaction import Call
+from services.identity.core.transaction import Call
+from services.identity.people.staff import role_mapping_store
+from services.identity.people.staff.role_mapping_store import Office
 
 SYNC_INTERVAL = timedelta(minutes=4)
 """How often an office is asked who works there. Including the time for reading the list and changing the roles,

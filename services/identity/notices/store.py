@@ -10,9 +10,9 @@ from typing import Any
 from sqlalchemy import DateTime, bindparam, delete, exists, func, select, text, update
 
 from chassis.db.database import Session
-from services.identity.sessions.tables import logout_notices
-from services.identity.staff.tables import offices
-from services.identity.upstreams.store import LABELS
+from services.identity.authentication.sessions.tables import logout_notices
+from services.identity.authentication.upstreams.store import LABELS
+from services.identity.people.staff.tables import offices
 
 # Each client can have only a few requests at a time. So a client that does not respond does not delay the others. If
 # another process sends notices at the same time, it skips the rows that are locked here

@@ -16,12 +16,12 @@ from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.util import clock, request_context
 from contracts.actors import SYSTEM
 from contracts.errors import ServiceError
-from services.identity.key_derivation import Keys
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from services.identity.notices.settings import NoticeSettings
-from services.identity.transaction import Call, Configuration
 
 if TYPE_CHECKING:
-    from services.identity.upstreams.request_handler import UpstreamRequestHandler
+    from services.identity.authentication.upstreams.request_handler import UpstreamRequestHandler
 
 
 log = logging.getLogger(__name__)
@@ -38,8 +38,8 @@ class GatewayRequests:
 
     @cached_property
     def _upstream_handler(self) -> UpstreamRequestHandler:
+        from services.identity.authentication.upstreams.request_handler import UpstreamRequestHandler
         from services.identity.notices.role_mapping_lookup import StaffLookup
-        from services.identity.upstreams.request_handler import UpstreamRequestHandler
 
         self._has_begun = True
         return UpstreamRequestHandler(self.call, self._loop, StaffLookup())

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from contracts.errors import SessionEnded
-from services.identity.accounts.domain import Account
-from services.identity.counter_presence import store as presence_store
+from services.identity.authentication.counter_presence import store as presence_store
+from services.identity.core.accounts.domain import Account
 from services.identity.oauth import store
 from services.identity.oauth.domain import TokenFamily
 from services.identity.oauth.tokens import family_of, visit_of

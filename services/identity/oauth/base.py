@@ -7,13 +7,13 @@ from contextlib import contextmanager
 from datetime import timedelta
 
 from chassis.runtime.rpc_delegation import RpcWith
-from services.identity.base import IdentityBase
+from services.identity.core.base import IdentityBase
+from services.identity.core.transaction import Transaction
 from services.identity.oauth.clients.rate_limits import ClientLimits
 from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.server import Provider
 from services.identity.oauth.signing_keys import KeyRing
 from services.identity.oauth.tokens import BrokerResource, Issuer
-from services.identity.transaction import Transaction
 
 # Nameko makes a new service object for each call, but the loaded keys must be cached as long as the process runs
 _KEY_RING = KeyRing()

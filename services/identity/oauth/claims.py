@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from services.identity.accounts.domain import Account
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import EMAIL
-from services.identity.transaction import Transaction
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import EMAIL
+from services.identity.core.transaction import Transaction
 
 CLAIMS = {
     "profile": ("name", "preferred_username", "locale"),

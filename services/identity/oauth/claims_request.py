@@ -14,9 +14,9 @@ from typing import Any
 
 from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Payload
 
-from services.identity.assurance import rank
+from services.identity.core.assurance import rank
+from services.identity.core.text_validation import is_text
 from services.identity.oauth.claims import SCOPE_OF
-from services.identity.text_validation import is_text
 
 MAX_LENGTH = 4_000
 MAX_VALUES, MAX_VALUE = 10, 200

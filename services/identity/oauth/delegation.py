@@ -16,20 +16,20 @@ from typing import Any
 from authlib.oauth2.rfc6749 import InvalidRequestError, InvalidScopeError
 
 from contracts import access
-from services.identity import store as identity_store
-from services.identity.accounts.domain import Account
-from services.identity.assurance import ACR_VALUES, SELF_DECLARED
-from services.identity.audit_log.commands import record_access, record_action
-from services.identity.audit_log.domain import DataAccess
-from services.identity.clients.domain import Client
-from services.identity.companies import store as companies
-from services.identity.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN
-from services.identity.counter_presence import domain as presence
-from services.identity.counter_presence import store as presence_store
-from services.identity.counter_presence.identity_checks import checks_of, level_at_counter
-from services.identity.encryption import hash_secret
-from services.identity.mandates import store as mandates
-from services.identity.mandates.domain import TOKEN_TYPE as MANDATE_TOKEN
+from services.identity.authentication.counter_presence import domain as presence
+from services.identity.authentication.counter_presence import store as presence_store
+from services.identity.authentication.counter_presence.identity_checks import checks_of, level_at_counter
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.domain import Account
+from services.identity.core.assurance import ACR_VALUES, SELF_DECLARED
+from services.identity.core.audit_log.commands import record_access, record_action
+from services.identity.core.audit_log.domain import DataAccess
+from services.identity.core.clients.domain import Client
+from services.identity.core.encryption import hash_secret
+from services.identity.delegation.companies import store as companies
+from services.identity.delegation.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN
+from services.identity.delegation.mandates import store as mandates
+from services.identity.delegation.mandates.domain import TOKEN_TYPE as MANDATE_TOKEN
 from services.identity.oauth.access_token_validation import LiveToken, find_live_token
 from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import ExchangedToken, IssuingProvider, issue_exchanged_token

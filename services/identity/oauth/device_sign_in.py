@@ -5,12 +5,12 @@ from __future__ import annotations
 from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import SignedIn
-from services.identity import store as identity_store
-from services.identity.clients.domain import Client
+from services.identity.core import store as identity_store
+from services.identity.core.clients.domain import Client
+from services.identity.core.transaction import Transaction
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.domain import TokenFamily
 from services.identity.oauth.tokens import Grantee
-from services.identity.transaction import Transaction
 
 
 def begin(tx: Transaction, client: Client, family: TokenFamily) -> Grantee | None:

@@ -12,12 +12,12 @@ import json
 from typing import Any
 
 from contracts import access
-from services.identity.audit_log.commands import record_action
-from services.identity.audit_log.domain import DataAccess
-from services.identity.clients.domain import Client
+from services.identity.core.audit_log.commands import record_action
+from services.identity.core.audit_log.domain import DataAccess
+from services.identity.core.clients.domain import Client
+from services.identity.core.transaction import Transaction
 from services.identity.oauth import store
 from services.identity.oauth.domain import TokenFamily
-from services.identity.transaction import Transaction
 
 
 def record_disclosure(tx: Transaction, client: Client, family: TokenFamily, claims: dict[str, Any]) -> None:

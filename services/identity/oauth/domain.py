@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.identity.assurance import PASSWORD
-from services.identity.clients.domain import REFRESH_TOKEN_ABSOLUTE, Client
-from services.identity.sessions.domain import BrowserSession
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.core.assurance import PASSWORD
+from services.identity.core.clients.domain import REFRESH_TOKEN_ABSOLUTE, Client
 
 PROMPTS = ("none", "login", "consent", "select_account")
 

@@ -9,7 +9,7 @@ from typing import Any
 from authlib.oauth2 import OAuth2Error
 
 from chassis.crypto import dpop
-from services.identity.clients.domain import Client
+from services.identity.core.clients.domain import Client
 from services.identity.oauth import store
 from services.identity.oauth.http import ProviderRequest
 

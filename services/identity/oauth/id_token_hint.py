@@ -10,7 +10,7 @@ from joserfc.errors import JoseError
 from joserfc.jwk import KeySet
 
 from chassis.db.database import Session
-from services.identity.clients.domain import SIGNING_ALGORITHMS, Client
+from services.identity.core.clients.domain import SIGNING_ALGORITHMS, Client
 from services.identity.oauth.signing_keys import find_retired
 from services.identity.oauth.tokens import Issuer
 

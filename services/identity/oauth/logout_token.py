@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from services.identity.clients.domain import Client
+from services.identity.core.clients.domain import Client
 from services.identity.oauth.tokens import Issuer
 
 EVENT = "http://schemas.openid.net/event/backchannel-logout"

@@ -13,10 +13,10 @@ from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
-from services.identity import tables
-from services.identity.clients.domain import PAIRWISE, Client
-from services.identity.clients.redirect_uris import is_loopback
-from services.identity.encryption import Cipher
+from services.identity.core import tables
+from services.identity.core.clients.domain import PAIRWISE, Client
+from services.identity.core.clients.redirect_uris import is_loopback
+from services.identity.core.encryption import Cipher
 
 _SALT = "pairwise-salt"
 _SALT_BYTES = 32

@@ -13,8 +13,8 @@ from datetime import datetime
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
-from services.identity.clients.domain import Client
-from services.identity.encryption import hash_secret, new_secret
+from services.identity.core.clients.domain import Client
+from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import REFRESH_GRACE, TokenFamily, refresh_token_expiry
 

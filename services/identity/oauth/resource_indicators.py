@@ -6,7 +6,7 @@ from __future__ import annotations
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import OAuth2Payload
 
-from services.identity.clients.domain import CLIENT_CREDENTIALS
+from services.identity.core.clients.domain import CLIENT_CREDENTIALS
 from services.identity.oauth.tokens import AUDIENCE
 
 BROKER = "urn:onehall:rabbitmq"

@@ -10,7 +10,7 @@ from typing import Any
 from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc7009 import RevocationEndpoint as BaseEndpoint
 
-from services.identity.encryption import hash_secret
+from services.identity.core.encryption import hash_secret
 from services.identity.oauth import store
 from services.identity.oauth.http import ProviderRequest
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from authlib.oauth2.rfc6749 import InvalidScopeError
 
-from services.identity.clients.domain import SCOPES, Client
+from services.identity.core.clients.domain import SCOPES, Client
 from services.identity.oauth.claims import CLAIMS
 
 _OPTIONAL_SCOPES = frozenset((*CLAIMS, "offline_access"))

@@ -13,9 +13,10 @@ from authlib.oauth2.rfc6749 import (
     UnsupportedResponseTypeError,
 )
 
-from services.identity import store
-from services.identity.clients.domain import SCOPES, Client
-from services.identity.encryption import hash_secret
+from services.identity.core import store
+from services.identity.core.clients.domain import SCOPES, Client
+from services.identity.core.encryption import hash_secret
+from services.identity.core.transaction import Transaction
 from services.identity.oauth import dpop, http, resource_indicators, tokens
 from services.identity.oauth.clients import client_assertion
 from services.identity.oauth.clients.authlib_client import RegisteredClient
@@ -34,7 +35,6 @@ from services.identity.oauth.revocation import RevocationEndpoint
 from services.identity.oauth.store import use_assertion
 from services.identity.oauth.tokens import Issuer
 from services.identity.oauth.userinfo import UserInfoEndpoint
-from services.identity.transaction import Transaction
 
 GRANTS: tuple[tuple[Any, tuple[Any, ...]], ...] = (
     (AuthorizationCodeGrant, (S256Required(), IdToken())),

@@ -23,10 +23,10 @@ from sqlalchemy import delete, func, insert, select
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
-from services.identity import tables
-from services.identity.clients.domain import SIGNING_ALGORITHMS
-from services.identity.encryption import Cipher, DecryptionError
-from services.identity.sessions.domain import SESSION_ABSOLUTE
+from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE
+from services.identity.core import tables
+from services.identity.core.clients.domain import SIGNING_ALGORITHMS
+from services.identity.core.encryption import Cipher, DecryptionError
 
 ALGORITHM = "ES256"
 """The algorithm that signs access tokens, and everything else for which no other one is chosen."""

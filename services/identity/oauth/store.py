@@ -12,12 +12,12 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 from chassis.db.database import Session
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
-from services.identity import tables
-from services.identity.accounts.domain import Account
-from services.identity.clients.domain import ACCESS_TOKEN_SECONDS
+from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE, SESSION_IDLE
+from services.identity.core import tables
+from services.identity.core.accounts.domain import Account
+from services.identity.core.clients.domain import ACCESS_TOKEN_SECONDS
+from services.identity.core.store import ACCOUNT_DETAILS, IS_OPEN, account_of
 from services.identity.oauth.domain import AuthorizationCode, TokenFamily
-from services.identity.sessions.domain import SESSION_ABSOLUTE, SESSION_IDLE
-from services.identity.store import ACCOUNT_DETAILS, IS_OPEN, account_of
 
 _CODE = [tables.authorization_codes.c[field.name] for field in fields(AuthorizationCode)]
 _FAMILY = [tables.token_families.c[field.name] for field in fields(TokenFamily)]

@@ -20,12 +20,13 @@ from chassis.db.database import Session
 from contracts import topology
 from contracts.actors import WORK_SCOPE
 from contracts.events import EvidenceAnswered
-from services.identity.accounts.domain import Account
-from services.identity.assurance import TWO_FACTORS, level_of
-from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
-from services.identity.companies.store import select_conflicts
-from services.identity.encryption import new_secret
-from services.identity.mandates.store import select_principals
+from services.identity.core.accounts.domain import Account
+from services.identity.core.assurance import TWO_FACTORS, level_of
+from services.identity.core.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
+from services.identity.core.encryption import new_secret
+from services.identity.core.transaction import Transaction
+from services.identity.delegation.companies.store import select_conflicts
+from services.identity.delegation.mandates.store import select_principals
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.claims import values_of
 from services.identity.oauth.claims_request import ClaimsRequest
@@ -34,7 +35,6 @@ from services.identity.oauth.domain import ACCESS_TOKEN_LIFETIME, EXCHANGED_LIFE
 from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.refresh_tokens import Claimed
 from services.identity.oauth.signing_keys import ALGORITHM, SigningKeys
-from services.identity.transaction import Transaction
 
 BEARER, DPOP = "Bearer", "DPoP"
 

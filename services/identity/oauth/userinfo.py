@@ -10,8 +10,8 @@ from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import Endpoint, InvalidRequestError
 from authlib.oauth2.rfc6750.errors import InsufficientScopeError, InvalidTokenError
 
-from services.identity import store as identity_store
-from services.identity.clients.domain import Client
+from services.identity.core import store as identity_store
+from services.identity.core.clients.domain import Client
 from services.identity.oauth import dpop
 from services.identity.oauth.access_token_validation import LiveToken, find_live_token
 from services.identity.oauth.claims import claims_of_scopes, values_of

@@ -24,11 +24,11 @@ from cli.demo.stories import PASSWORD
 from contracts.actors import SYSTEM
 from gateway.styles.node import node
 from onehall.local.platform import Platform
-from services.identity.key_derivation import Keys
+from services.identity.authentication.upstreams import store
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from services.identity.notices.staff_sync import sync_offices
-from services.identity.staff import role_mapping_store
-from services.identity.transaction import Call, Configuration
-from services.identity.upstreams import store
+from services.identity.people.staff import role_mapping_store
 from tests.node import MODULES
 from tests.support.factories.demo_users import APP
 from tests.support.identity.oauth_driver import claims_of

@@ -10,10 +10,10 @@ from sqlalchemy import select
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity.key_derivation import Keys
-from services.identity.otp.commands import check_code, issue_code
-from services.identity.otp.domain import Recipient
-from services.identity.transaction import Call, Configuration
+from services.identity.authentication.otp.commands import check_code, issue_code
+from services.identity.authentication.otp.domain import Recipient
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from services.notify.store import deliveries
 from tests.support.e2e.sent_messages import sent_subjects, sent_texts
 from tests.support.servers.processes import wait_until

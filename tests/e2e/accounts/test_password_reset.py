@@ -12,13 +12,13 @@ from playwright.sync_api import expect
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity import account_creation
-from services.identity.accounts.domain import Account
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
-from services.identity.identifiers.vault import Vault
-from services.identity.key_derivation import Keys
-from services.identity.transaction import Call, Configuration
+from services.identity.core import account_creation
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.identifiers.vault import Vault
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.pages import base, browser, follow, sign_in, translate, visiting  # noqa: F401 (two are fixtures)

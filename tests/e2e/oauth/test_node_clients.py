@@ -17,7 +17,7 @@ import pytest
 from cli.demo.oidc_client import ACCESS_TOKEN, Client, sign_in
 from cli.demo.stories import PASSWORD, SECRET
 from gateway.styles.node import node
-from services.identity.clients.domain import SIGNING_ALGORITHMS
+from services.identity.core.clients.domain import SIGNING_ALGORITHMS
 from services.identity.demo import PARTICULARS
 from tests.node import MODULES
 from tests.support.repository import ROOT

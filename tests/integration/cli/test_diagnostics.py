@@ -14,8 +14,8 @@ from sqlalchemy import text
 from chassis.config.settings_fingerprints import KEY, fingerprints
 from chassis.db import startup_log
 from chassis.relay.settings import RelaySettings
-from services.identity.rate_limits import store
-from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT
+from services.identity.core.rate_limits import store
+from services.identity.core.rate_limits.domain import SIGN_IN_ACCOUNT
 from tests.support.identity.oauth_driver import COOKIE_KEY, mail_of
 from tests.support.servers.command_line import call_command
 from tests.support.servers.read_only_database import new_sessions_read_only

@@ -17,7 +17,7 @@ from contracts.broker_accounts import NAMES
 from onehall.local import database
 from onehall.local.environment import broker_account
 from onehall.local.platform import Platform
-from services.identity import broker_permissions
+from services.identity.broker import permissions
 
 
 @pytest.fixture(autouse=True)
@@ -27,7 +27,7 @@ def reset_status() -> Iterator[None]:
 
 
 def seen_by(servers: Platform, account: str) -> object:
-    broker_permissions.check_permissions(
+    permissions.check_permissions(
         broker_account(account, servers.ports, servers.secret, {})["ONEHALL_BROKER_MANAGEMENT_URL"], "/"
     )
     return statusz.snapshot().get(BROKER_RIGHTS)

@@ -35,14 +35,14 @@ from services.cases.integrations.webhooks import queries as webhook_queries
 from services.cases.lists import person_search
 from services.cases.rules.case_number import filing_day
 from services.cases.service import CasesService
-from services.identity.access_disputes import queries as report_queries
-from services.identity.audit_log import commands as access_log_commands
-from services.identity.audit_log import queries as access_log_queries
-from services.identity.audit_log.domain import DataAccess
-from services.identity.mandates import queries as mandate_queries
+from services.identity.authentication.sessions import own_sessions
+from services.identity.core.audit_log import commands as access_log_commands
+from services.identity.core.audit_log import queries as access_log_queries
+from services.identity.core.audit_log.domain import DataAccess
+from services.identity.delegation.mandates import queries as mandate_queries
+from services.identity.people.access_disputes import queries as report_queries
+from services.identity.people.staff import queries as staff_queries
 from services.identity.service import IdentityService
-from services.identity.sessions import own_sessions
-from services.identity.staff import queries as staff_queries
 from services.notify import queries as notify_queries
 from services.notify.service import NotifyService
 from services.rating import queries as rating_queries

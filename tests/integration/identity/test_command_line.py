@@ -18,14 +18,14 @@ from sqlalchemy import text
 from cli.common import city_context
 from cli.demo import production_guard
 from contracts.errors import ServiceUnavailable
-from services.identity import store
-from services.identity.account_recovery import password_reset
-from services.identity.audit_log.commands import record_action
-from services.identity.audit_log.domain import DataAccess
-from services.identity.audit_log.hash_chain import PURPOSE, chain_new_entries
-from services.identity.encryption import Cipher, is_secret
+from services.identity.core import store
+from services.identity.core.audit_log.commands import record_action
+from services.identity.core.audit_log.domain import DataAccess
+from services.identity.core.audit_log.hash_chain import PURPOSE, chain_new_entries
+from services.identity.core.encryption import Cipher, is_secret
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
+from services.identity.people.account_recovery import password_reset
 from tests.support.gateway.city import make_city, named
 from tests.support.identity.commands import run
 from tests.support.identity.oauth_driver import BASE, CLIENT_KEY, COOKIE_KEY, Driver

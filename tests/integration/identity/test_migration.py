@@ -4,7 +4,7 @@ from alembic.autogenerate import compare_metadata
 from alembic.migration import MigrationContext
 
 import services.identity.service  # noqa: F401 (it imports the tables of every area)
-from services.identity.tables import metadata
+from services.identity.core.tables import metadata
 
 CHASSIS = (
     *("history", "replays", "queue_positions", "event_types", "rate_limits", "schedule", "recently"),

@@ -7,15 +7,15 @@ import secrets
 import pytest
 
 from contracts.actors import Actor
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import PHONE, Particulars
+from services.identity.authentication.sessions.queries import get_session
+from services.identity.authentication.upstreams import login_buttons
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import PHONE, Particulars
+from services.identity.delegation.postal_addresses import commands as postal
 from services.identity.notices import store as notices
-from services.identity.persons.contacts import get_contacts
-from services.identity.persons.prefill_facts import get_known_facts, list_known_facts
-from services.identity.postal_addresses import commands as postal
-from services.identity.sessions.queries import get_session
-from services.identity.upstreams import login_buttons
-from services.identity.web_sessions.commands import save_web_session, use_web_session
+from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
+from services.identity.people.persons.contacts import get_contacts
+from services.identity.people.persons.prefill_facts import get_known_facts, list_known_facts
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import mail_of, returned

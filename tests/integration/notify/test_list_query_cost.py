@@ -12,7 +12,7 @@ from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
-from services.identity.push_endpoints import commands as endpoints
+from services.identity.authentication.push_endpoints import commands as endpoints
 from services.notify import delivery_tracking
 from services.notify.bulletins import queries as bulletins
 from services.notify.bulletins.public_search import Filters

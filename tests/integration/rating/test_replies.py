@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
-from services.identity.persons.sender_lookup import find_sender
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.people.persons.sender_lookup import find_sender
 from services.notify.rating_invitation_lookup import find_invitation
 
 API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))

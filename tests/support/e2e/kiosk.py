@@ -13,12 +13,12 @@ import pytest
 from chassis.db.database import Database
 from cli.demo.stories import PASSWORD
 from contracts.actors import Actor
-from services.identity import account_creation
-from services.identity.accounts.domain import Account
-from services.identity.identifiers import store as identifiers
-from services.identity.identifiers.domain import Particulars
-from services.identity.key_derivation import Keys
-from services.identity.transaction import Call, Configuration
+from services.identity.core import account_creation
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as identifiers
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration
 from tests.support.factories.id_numbers import new_id_number
 
 

@@ -16,12 +16,12 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity import demo
-from services.identity.account_creation import register_account
-from services.identity.assurance import CHECKED
-from services.identity.identifiers import store as identifiers
-from services.identity.identifiers.domain import Particulars
-from services.identity.key_derivation import Keys
-from services.identity.transaction import Call, Configuration, Transaction
+from services.identity.core.account_creation import register_account
+from services.identity.core.assurance import CHECKED
+from services.identity.core.identifiers import store as identifiers
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.key_derivation import Keys
+from services.identity.core.transaction import Call, Configuration, Transaction
 
 CITIZENS = {account.username: account for account in demo.ACCOUNTS if account.username.startswith("citizen")}
 

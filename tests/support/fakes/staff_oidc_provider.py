@@ -12,9 +12,9 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from services.identity.upstreams import commands, login_buttons, store
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.providers.registry import KINDS
+from services.identity.authentication.upstreams import commands, login_buttons, store
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.providers.registry import KINDS
 from tests.support.fakes.json_server import JsonServer
 from tests.support.identity.external_login import LABEL
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY, Driver, claims_of

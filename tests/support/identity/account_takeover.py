@@ -9,9 +9,9 @@ from typing import Any
 
 from sqlalchemy import text
 
-from services.identity.account_recovery import dispute_change
-from services.identity.mandates import commands as mandates
-from services.identity.security_notices.commands import notify_change
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.delegation.mandates import commands as mandates
+from services.identity.people.account_recovery import dispute_change
 from tests.support.identity.oauth_driver import Driver
 from tests.support.servers.processes import SLOW, wait_until
 

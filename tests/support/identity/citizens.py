@@ -5,8 +5,8 @@ from __future__ import annotations
 import secrets
 from typing import Any
 
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
 from tests.support.factories.id_numbers import new_id_number
 
 

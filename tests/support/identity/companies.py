@@ -9,11 +9,11 @@ from typing import Any
 from sqlalchemy import text
 
 from contracts.actors import Actor
-from services.identity import store
-from services.identity.accounts.domain import Account
-from services.identity.companies import members, queries, representatives
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.core import store
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.delegation.companies import members, queries, representatives
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.id_numbers import new_id_number
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from services.identity.identifiers import store
-from services.identity.identifiers.domain import Particulars
-from services.identity.persons import assurance_levels
+from services.identity.core.identifiers import store
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.people.persons import assurance_levels
 
 
 def join(driver, clerk, account, number):

@@ -11,16 +11,16 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import Actor
-from services.identity import store as identity_store
-from services.identity.auth_factors import enrolment
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.authentication.auth_factors import enrolment
+from services.identity.authentication.upstreams import commands, encrypted_response, login_buttons, store
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core import store as identity_store
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
 from services.identity.login import by_upstream, pending_upstream_logins, upstream_accounts
 from services.identity.login.browser_session import Browser
-from services.identity.upstreams import commands, encrypted_response, login_buttons, store
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.encrypted_response import UpstreamResponse
-from services.identity.upstreams.providers.registry import KINDS
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import Driver
 

@@ -22,7 +22,7 @@ from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
 from gateway.app import create_app
 from gateway.rpc.calls import Call, Calls
-from services.identity import tables
+from services.identity.core import tables
 from services.identity.service import IdentityService
 from services.identity.settings import IdentitySettings
 from tests.support.gateway.fakes import make_settings

@@ -6,8 +6,8 @@ import secrets
 from typing import Any
 
 from services.identity import commands
-from services.identity.clients.domain import SECRET_AUTH_METHODS, Client
-from services.identity.encryption import hash_secret
+from services.identity.core.clients.domain import SECRET_AUTH_METHODS, Client
+from services.identity.core.encryption import hash_secret
 from tests.support.identity.oauth_driver import REDIRECTS, SECRETS, Driver
 
 SCOPES = ("openid", "profile", "email", "offline_access", "cases")

@@ -18,15 +18,23 @@ from joserfc.jwk import ECKey, RSAKey
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity import account_creation, commands, demo
-from services.identity.accounts.domain import Account
-from services.identity.clients.domain import DEVICE_CODE, KEY_AUTH_METHODS, SECRET_AUTH_METHODS, TOKEN_EXCHANGE, Client
-from services.identity.counter_presence import commands as presence
-from services.identity.counter_presence.domain import TOKEN_TYPE
-from services.identity.encryption import hash_secret
-from services.identity.identifiers.domain import Particulars
-from services.identity.identifiers.vault import Vault
-from services.identity.key_derivation import Keys, LimitKeys
+from services.identity import commands, demo
+from services.identity.authentication.counter_presence import commands as presence
+from services.identity.authentication.counter_presence.domain import TOKEN_TYPE
+from services.identity.core import account_creation
+from services.identity.core.accounts.domain import Account
+from services.identity.core.clients.domain import (
+    DEVICE_CODE,
+    KEY_AUTH_METHODS,
+    SECRET_AUTH_METHODS,
+    TOKEN_EXCHANGE,
+    Client,
+)
+from services.identity.core.encryption import hash_secret
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.identifiers.vault import Vault
+from services.identity.core.key_derivation import Keys, LimitKeys
+from services.identity.core.transaction import Call, Configuration, Transaction
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.oauth.clients import client_assertion
@@ -39,7 +47,6 @@ from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.server import Provider
 from services.identity.oauth.signing_keys import load_keys
 from services.identity.oauth.tokens import Issuer
-from services.identity.transaction import Call, Configuration, Transaction
 from tests.support.servers.processes import SLOW
 
 BASE = "http://127.0.0.1:8000"

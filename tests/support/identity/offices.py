@@ -16,17 +16,17 @@ from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_external_logins as demo
-from services.identity import metrics
-from services.identity import store as identity_store
-from services.identity.accounts.roles import Post
-from services.identity.encryption import hash_secret
+from services.identity.authentication.sessions import store as sessions
+from services.identity.authentication.upstreams import commands, login_buttons, store
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core import metrics
+from services.identity.core import store as identity_store
+from services.identity.core.accounts.roles import Post
+from services.identity.core.encryption import hash_secret
 from services.identity.notices.staff_sync import sync_offices
-from services.identity.sessions import store as sessions
-from services.identity.staff import role_mapping_store, role_sync
-from services.identity.staff.role_mapping_rules import Rules
-from services.identity.upstreams import commands, login_buttons, store
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.providers.registry import KINDS
+from services.identity.people.staff import role_mapping_store, role_sync
+from services.identity.people.staff.role_mapping_rules import Rules
 from tests.support.identity.external_login import LABEL, Upstream
 from tests.support.identity.oauth_driver import Driver
 

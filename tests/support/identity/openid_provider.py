@@ -11,8 +11,8 @@ from joserfc import jwt
 from joserfc.jwk import ECKey, RSAKey
 from pydantic import SecretStr
 
-from services.identity.upstreams.base import SignIn
-from services.identity.upstreams.providers.openid import OpenId, OpenIdOptions
+from services.identity.authentication.upstreams.base import SignIn
+from services.identity.authentication.upstreams.providers.openid import OpenId, OpenIdOptions
 
 ISSUER = "https://login.example/realms/city"
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)

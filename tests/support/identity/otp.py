@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.actors import Actor
-from services.identity.auth_factors import recovery_codes, store
+from services.identity.authentication.auth_factors import recovery_codes, store
+from services.identity.authentication.otp import queries as code_queries
 from services.identity.login import by_otp, two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.otp import queries as code_queries
 from tests.support.identity.citizens import Citizen
 
 NOTIFY = Actor("notify", "notify", scopes=("codes",))

@@ -11,20 +11,20 @@ from sqlalchemy import select, text
 from chassis.db import job_scheduler
 from contracts.actors import Actor
 from contracts.errors import NotFound, SignInRefused
-from services.identity.account_recovery import dispute_change, ownership_proof, password_reset, waiting_period
-from services.identity.auth_factors import enrolment
-from services.identity.auth_factors import store as factor_store
-from services.identity.auth_factors.domain import KEY_PURPOSE
-from services.identity.encryption import Cipher
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.authentication.auth_factors import enrolment
+from services.identity.authentication.auth_factors import store as factor_store
+from services.identity.authentication.auth_factors.domain import KEY_PURPOSE
+from services.identity.authentication.otp import queries as code_queries
+from services.identity.authentication.otp.tables import one_time_codes
+from services.identity.authentication.security_notices import commands as notice_commands
+from services.identity.authentication.security_notices.queries import get_security_notices
+from services.identity.core.encryption import Cipher
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.rate_limits.device_cookies import KNOWN_DEVICES
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
-from services.identity.otp import queries as code_queries
-from services.identity.otp.tables import one_time_codes
-from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
-from services.identity.security_notices import commands as notice_commands
-from services.identity.security_notices.queries import get_security_notices
+from services.identity.people.account_recovery import dispute_change, ownership_proof, password_reset, waiting_period
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import COOKIE_KEY, mail_of
 

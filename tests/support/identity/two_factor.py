@@ -6,10 +6,10 @@ import pyotp
 from sqlalchemy import select
 
 from contracts.actors import Actor
-from services.identity.auth_factors import enrolment
+from services.identity.authentication.auth_factors import enrolment
+from services.identity.authentication.otp.queries import get_codes
+from services.identity.authentication.otp.tables import one_time_codes as codes
 from services.identity.login import two_factor
-from services.identity.otp.queries import get_codes
-from services.identity.otp.tables import one_time_codes as codes
 
 
 class Owner:

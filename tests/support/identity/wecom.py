@@ -15,8 +15,8 @@ from onehall.local.fakes import wecom
 from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_external_logins as demo
-from services.identity.upstreams.base import SignIn
-from services.identity.upstreams.providers.wecom import Wecom, WecomOptions
+from services.identity.authentication.upstreams.base import SignIn
+from services.identity.authentication.upstreams.providers.wecom import Wecom, WecomOptions
 from tests.support.fakes.external_login_transport import transport_of
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)

@@ -13,8 +13,8 @@ from urllib.parse import parse_qsl
 import httpx2
 from pydantic import SecretStr
 
-from services.identity.upstreams.base import SignIn
-from services.identity.upstreams.providers.zhezhengding import Zhezhengding, ZhezhengdingOptions
+from services.identity.authentication.upstreams.base import SignIn
+from services.identity.authentication.upstreams.providers.zhezhengding import Zhezhengding, ZhezhengdingOptions
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 SIGN_IN = SignIn("5" * 64, "https://hall.example/login/from/ding", "a" * 64, "b" * 64)

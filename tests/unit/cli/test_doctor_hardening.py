@@ -17,7 +17,7 @@ from chassis.config.hardening_checks import BROKER_RIGHTS
 from cli.common.output import State
 from cli.doctor import command, hardening, network_policies
 from contracts.broker_accounts import NAMES, accounts
-from services.identity import broker_permissions
+from services.identity.broker import permissions
 
 BASE = Path("deploy/k8s/base/network.yaml")
 
@@ -38,9 +38,7 @@ def test_rights_at_the_broker_are_compared_with_ours(part: str, changed: dict[st
     made = definitions(dict.fromkeys(NAMES, "secret"), accounts())
     made[part] = [row | changed if "cases" in (row.get("name"), row.get("user")) else row for row in made[part]]
     made["users"].append({"name": "somebody", "tags": ["administrator"]})
-    found = broker_permissions.find_excess_permissions(
-        made["users"], made["permissions"], made["topic_permissions"], "/"
-    )
+    found = permissions.find_excess_permissions(made["users"], made["permissions"], made["topic_permissions"], "/")
     assert found == {name: expected if name == "cases" else [] for name in NAMES}
 
 

@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from chassis.domain.working_days import LOCAL, add_months, age_on, birthday
 from services.cases.filing.eligibility.domain import unmet_conditions
-from services.identity.mandates.domain import MAJORITY, majority
-from services.identity.web_sessions.commands import _age
+from services.identity.delegation.mandates.domain import MAJORITY, majority
+from services.identity.oauth.web_sessions.commands import _age
 
 
 @given(st.dates(date(1920, 1, 1), date(2030, 12, 31)))

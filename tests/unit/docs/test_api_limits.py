@@ -27,7 +27,7 @@ from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.integrations.subscriptions import domain as subscriptions
 from services.cases.lists import bulk_assignment, export
 from services.cases.rules import validation
-from services.identity.rate_limits import domain as rates
+from services.identity.core.rate_limits import domain as rates
 from services.rating.messages.submission import WRITING
 from services.rating.pictures.commands import SENDING
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from authlib.oauth2.rfc6749 import ClientMixin
 
-from services.identity.clients.domain import AUTHORIZATION_CODE, Client
+from services.identity.core.clients.domain import AUTHORIZATION_CODE, Client
 from services.identity.oauth.scopes import grantable_scopes
 
 

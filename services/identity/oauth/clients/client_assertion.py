@@ -14,9 +14,9 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 from joserfc.util import to_bytes
 
-from services.identity.clients.domain import Client
+from services.identity.core.clients.domain import Client
+from services.identity.core.text_validation import is_text
 from services.identity.oauth.clients.client_keys import ALGORITHMS, read_keys
-from services.identity.text_validation import is_text
 
 TYPE = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
 SKEW = timedelta(seconds=60)

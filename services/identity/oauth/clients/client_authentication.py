@@ -10,8 +10,8 @@ from urllib.parse import unquote_plus
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidClientError, InvalidRequestError
 
-from services.identity.clients.domain import KEY_AUTH_METHODS, Client
-from services.identity.encryption import is_secret
+from services.identity.core.clients.domain import KEY_AUTH_METHODS, Client
+from services.identity.core.encryption import is_secret
 from services.identity.oauth.clients import client_assertion
 from services.identity.oauth.clients.authlib_client import RegisteredClient
 from services.identity.oauth.clients.rate_limits import ClientLimits

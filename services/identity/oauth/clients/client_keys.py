@@ -13,7 +13,7 @@ from typing import Any
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey, KeySet, RSAKey
 
-from services.identity.text_validation import is_text
+from services.identity.core.text_validation import is_text
 
 ALGORITHMS = ("ES256", "RS256")
 MAX_KEYS, MAX_KID = 10, 200

@@ -13,7 +13,7 @@ from typing import Any
 from authlib.oauth2 import OAuth2Error
 
 from contracts.errors import InvalidInput
-from services.identity.clients.domain import (
+from services.identity.core.clients.domain import (
     AUTH_METHODS,
     AUTHORIZATION_CODE,
     ID_TOKEN_ALGORITHM,
@@ -25,10 +25,10 @@ from services.identity.clients.domain import (
     Client,
     require_valid_client,
 )
-from services.identity.clients.redirect_uris import is_logout_uri, is_registrable_uri
+from services.identity.core.clients.redirect_uris import is_logout_uri, is_registrable_uri
+from services.identity.core.text_validation import is_text
 from services.identity.oauth.clients import client_keys
 from services.identity.oauth.scopes import named
-from services.identity.text_validation import is_text
 
 SCOPES = ("openid", "profile", "email", "offline_access", "cases")
 DEFAULT_SCOPE = "openid profile email"

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from authlib.oauth2 import OAuth2Error
 
 from chassis.db.rate_limits import Rule
+from services.identity.core.rate_limits import limiter, store
+from services.identity.core.rate_limits.domain import CLIENT, PROTOCOL_IP
+from services.identity.core.transaction import Transaction
 from services.identity.oauth.http import HttpResponse
-from services.identity.rate_limits import limiter, store
-from services.identity.rate_limits.domain import CLIENT, PROTOCOL_IP
-from services.identity.transaction import Transaction
 
 LIMITED = ("token", "revoke", "par", "device_authorization", "introspect", "register", "registration")
 """Endpoints that need a client's secret or a token. Somebody could try to guess it there, so wrong requests are

@@ -8,8 +8,8 @@ from datetime import datetime
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
-from services.identity import store, tables
-from services.identity.clients.domain import Client
+from services.identity.core import store, tables
+from services.identity.core.clients.domain import Client
 
 
 def add_initial_access_token(session: Session, token_hash: str, uses: int, expires_at: datetime) -> None:

@@ -12,18 +12,18 @@ from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import AccessDeniedError, InvalidRequestError
 from authlib.oidc.core.errors import ConsentRequiredError, LoginRequiredError
 
-from services.identity.assurance import IN_PERSON
-from services.identity.auth_factors.sign_in_methods import get_reauthentication_methods
-from services.identity.encryption import hash_secret
+from services.identity.authentication.auth_factors.sign_in_methods import get_reauthentication_methods
+from services.identity.authentication.sessions import store as sessions
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.authentication.upstreams import login_buttons
+from services.identity.core.assurance import IN_PERSON
+from services.identity.core.encryption import hash_secret
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.domain import is_login_fresh, needs_consent
 from services.identity.oauth.endpoints import authorization_request, pushed_requests, response_modes
 from services.identity.oauth.endpoints.authorization_request import AuthorizationRequest
 from services.identity.oauth.http import HttpRequest, ProviderRequest
 from services.identity.oauth.server import Provider
-from services.identity.sessions import store as sessions
-from services.identity.sessions.domain import BrowserSession
-from services.identity.upstreams import login_buttons
 
 Page = dict[str, Any]
 

@@ -17,7 +17,7 @@ from authlib.oidc.core.errors import (
     RequestURINotSupportedError,
 )
 
-from services.identity.clients.domain import AUTHORIZATION_CODE, Client
+from services.identity.core.clients.domain import AUTHORIZATION_CODE, Client
 from services.identity.oauth import resource_indicators
 from services.identity.oauth.claims_request import ClaimsRequest, parse_claims
 from services.identity.oauth.domain import SignInRequirements, parse_requirements

@@ -16,9 +16,10 @@ from authlib.consts import default_json_headers
 from authlib.oauth2.rfc6750.errors import InvalidTokenError
 
 from contracts.actors import new_client_id
-from services.identity import store
-from services.identity.clients.domain import SECRET_AUTH_METHODS, Client
-from services.identity.encryption import hash_secret, is_secret, new_secret
+from services.identity.core import store
+from services.identity.core.clients.domain import SECRET_AUTH_METHODS, Client
+from services.identity.core.encryption import hash_secret, is_secret, new_secret
+from services.identity.core.text_validation import is_text
 from services.identity.oauth.clients import registration_store
 from services.identity.oauth.clients.client_metadata import (
     MetadataInvalid,
@@ -29,7 +30,6 @@ from services.identity.oauth.clients.client_metadata import (
 from services.identity.oauth.http import HttpRequest, HttpResponse, http_response
 from services.identity.oauth.server import Provider
 from services.identity.oauth.userinfo import TokenMissing
-from services.identity.text_validation import is_text
 
 PATH = "/oauth/register"
 MAX_LENGTH = 64_000

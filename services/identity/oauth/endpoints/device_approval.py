@@ -6,18 +6,18 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from services.identity.device_flow import store
-from services.identity.device_flow.domain import (
+from services.identity.authentication.device_flow import store
+from services.identity.authentication.device_flow.domain import (
     MAX_WRONG,
     MAX_WRONG_OF_ALL,
     Decision,
     DeviceAuthorization,
     normalize_user_code,
 )
-from services.identity.encryption import hash_secret
+from services.identity.authentication.sessions import store as sessions
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.core.encryption import hash_secret
 from services.identity.oauth.server import Provider
-from services.identity.sessions import store as sessions
-from services.identity.sessions.domain import BrowserSession
 
 Page = dict[str, Any]
 

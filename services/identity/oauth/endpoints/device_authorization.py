@@ -8,9 +8,8 @@ from urllib.parse import urlencode
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidRequestError, UnauthorizedClientError
 
-from services.identity.clients.domain import DEVICE_CODE
-from services.identity.device_flow import store
-from services.identity.device_flow.domain import (
+from services.identity.authentication.device_flow import store
+from services.identity.authentication.device_flow.domain import (
     INTERVAL,
     LIFETIME,
     MAX_DEVICE_NAME,
@@ -19,7 +18,8 @@ from services.identity.device_flow.domain import (
     is_device_name,
     new_user_code,
 )
-from services.identity.encryption import hash_secret, new_secret
+from services.identity.core.clients.domain import DEVICE_CODE
+from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth.http import HttpRequest, HttpResponse, ProviderRequest, http_response
 from services.identity.oauth.server import Provider
 

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from chassis.crypto import dpop
-from services.identity.accounts.domain import LOCALES
-from services.identity.assurance import ACR_VALUES
-from services.identity.clients.domain import (
+from services.identity.core.accounts.domain import LOCALES
+from services.identity.core.assurance import ACR_VALUES
+from services.identity.core.clients.domain import (
     AUTH_METHODS,
     CONFIDENTIAL_AUTH_METHODS,
     SCOPES,

@@ -11,15 +11,15 @@ from typing import Any
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidRequestError
 
-from services.identity.clients.domain import Client
-from services.identity.encryption import hash_secret
+from services.identity.authentication.sessions import commands as sessions
+from services.identity.authentication.sessions import store as sessions_store
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.core.clients.domain import Client
+from services.identity.core.encryption import hash_secret
 from services.identity.oauth.endpoints import response_modes
 from services.identity.oauth.http import Parameters, sanitized_url
 from services.identity.oauth.id_token_hint import read_any_hint
 from services.identity.oauth.server import Provider
-from services.identity.sessions import commands as sessions
-from services.identity.sessions import store as sessions_store
-from services.identity.sessions.domain import BrowserSession
 
 PARAMETERS = (
     *("id_token_hint", "logout_hint", "client_id"),

@@ -17,7 +17,7 @@ from authlib.consts import default_json_headers
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidRequestError
 
-from services.identity.encryption import Cipher, DecryptionError, hash_secret, new_secret
+from services.identity.core.encryption import Cipher, DecryptionError, hash_secret, new_secret
 from services.identity.oauth import dpop, store
 from services.identity.oauth.endpoints import authorization_request, response_modes
 from services.identity.oauth.http import HttpRequest, HttpResponse, ProviderRequest, http_response

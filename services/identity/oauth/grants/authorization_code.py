@@ -8,14 +8,14 @@ from typing import Any
 from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc6749.grants import AuthorizationCodeGrant as BaseGrant
 
-from services.identity.accounts.domain import Account
-from services.identity.encryption import hash_secret, new_secret
+from services.identity.authentication.sessions import store as sessions
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.core.accounts.domain import Account
+from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import CODE_LIFETIME, AuthorizationCode, TokenFamily
 from services.identity.oauth.http import sanitized_url
 from services.identity.oauth.tokens import Grantee
-from services.identity.sessions import store as sessions
-from services.identity.sessions.domain import BrowserSession
 
 
 class StoredCode:

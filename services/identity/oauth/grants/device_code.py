@@ -12,9 +12,9 @@ from authlib.oauth2.rfc6749 import (
 from authlib.oauth2.rfc8628 import DeviceCodeGrant as BaseGrant
 from authlib.oauth2.rfc8628.errors import AuthorizationPendingError, ExpiredTokenError, SlowDownError
 
-from services.identity.device_flow import store
-from services.identity.device_flow.domain import Decision, DeviceAuthorization
-from services.identity.encryption import hash_secret, new_secret
+from services.identity.authentication.device_flow import store
+from services.identity.authentication.device_flow.domain import Decision, DeviceAuthorization
+from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth import device_sign_in
 from services.identity.oauth.domain import TokenFamily
 from services.identity.oauth.tokens import Grantee

@@ -7,7 +7,7 @@ from typing import Any
 
 from authlib.oauth2.rfc6749.grants import RefreshTokenGrant as BaseGrant
 
-from services.identity import store as identity_store
+from services.identity.core import store as identity_store
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.refresh_tokens import Claimed
 from services.identity.oauth.scopes import require_within

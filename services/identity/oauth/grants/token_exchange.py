@@ -6,7 +6,7 @@ from typing import Any
 
 from authlib.oauth2.rfc6749 import BaseGrant, InvalidRequestError, TokenEndpointMixin, UnauthorizedClientError
 
-from services.identity.clients.domain import TOKEN_EXCHANGE
+from services.identity.core.clients.domain import TOKEN_EXCHANGE
 from services.identity.oauth.delegation import ACCESS_TOKEN, ExchangeRequest, exchange
 from services.identity.oauth.resource_indicators import InvalidTarget
 from services.identity.oauth.tokens import AUDIENCE

@@ -26,32 +26,32 @@ from services.cases.documents.results import store as results
 from services.cases.filing.drafts import store as drafts
 from services.cases.filing.drafts.domain import Draft
 from services.cases.rules.evidence_comparison import FieldComparison, Outcome
-from services.identity.access_disputes import domain as access_disputes
-from services.identity.access_disputes import store as reports
-from services.identity.audit_log import hash_chain as access_log
-from services.identity.audit_log import retention
-from services.identity.audit_log import store as access_log_store
-from services.identity.audit_log.domain import DataAccess, Entry
-from services.identity.auth_factors import store as factors
-from services.identity.auth_factors.domain import KEY_PURPOSE
-from services.identity.clients.domain import Client
+from services.identity.authentication.auth_factors import store as factors
+from services.identity.authentication.auth_factors.domain import KEY_PURPOSE
+from services.identity.authentication.sessions.push_subscriptions import add_endpoint
+from services.identity.authentication.upstreams import commands as upstreams
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.domain import Why
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core.audit_log import hash_chain as access_log
+from services.identity.core.audit_log import retention
+from services.identity.core.audit_log import store as access_log_store
+from services.identity.core.audit_log.domain import DataAccess, Entry
+from services.identity.core.clients.domain import Client
+from services.identity.core.encryption import Cipher as IdentityCipher
+from services.identity.delegation.postal_addresses.commands import set_address
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
-from services.identity.encryption import Cipher as IdentityCipher
-from services.identity.form_recovery.commands import keep_form
 from services.identity.login import pending_upstream_logins
+from services.identity.login.form_recovery.commands import keep_form
 from services.identity.login.pending_upstream_logins import Arrival
-from services.identity.persons import personal_data_export, registration
-from services.identity.postal_addresses.commands import set_address
-from services.identity.sessions.push_subscriptions import add_endpoint
-from services.identity.staff import role_sync
-from services.identity.staff.role_mapping_rules import Rules
-from services.identity.staff.tables import office_posts
-from services.identity.upstreams import commands as upstreams
-from services.identity.upstreams.base import Person
-from services.identity.upstreams.domain import Why
-from services.identity.upstreams.encrypted_response import UpstreamResponse
-from services.identity.upstreams.providers.registry import KINDS
-from services.identity.web_sessions.commands import save_web_session
+from services.identity.oauth.web_sessions.commands import save_web_session
+from services.identity.people.access_disputes import domain as access_disputes
+from services.identity.people.access_disputes import store as reports
+from services.identity.people.persons import personal_data_export, registration
+from services.identity.people.staff import role_sync
+from services.identity.people.staff.role_mapping_rules import Rules
+from services.identity.people.staff.tables import office_posts
 from tests.support.fakes.push_service import new_browser
 from tests.support.identity.external_login import LABEL, SETTINGS
 from tests.support.identity.oauth_driver import COOKIE_KEY

@@ -6,12 +6,12 @@ import pytest
 from sqlalchemy import insert
 
 from contracts.errors import SessionEnded
-from services.identity.identifiers.tables import assurance_changes
+from services.identity.core.identifiers.tables import assurance_changes
 from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.tokens import family_of
-from services.identity.web_sessions import counter_visits
-from services.identity.web_sessions.commands import save_web_session, use_web_session
+from services.identity.oauth.web_sessions import counter_visits
+from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
 from tests.support.identity.oauth_driver import claims_of
 from tests.support.identity.token_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
 

@@ -14,15 +14,15 @@ import pytest
 from sqlalchemy import text
 
 from contracts.errors import SessionEnded, SignInRefused
-from services.identity import store as identity_store
-from services.identity.account_recovery import dispute_change
-from services.identity.auth_factors import enrolment, passkeys
+from services.identity.authentication.auth_factors import enrolment, passkeys
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.authentication.sessions import push_subscriptions
+from services.identity.core import store as identity_store
 from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser
 from services.identity.oauth.endpoints import authorization, device_approval
-from services.identity.persons import account_closure, contact_change
-from services.identity.security_notices.commands import notify_change
-from services.identity.sessions import push_subscriptions
+from services.identity.people.account_recovery import dispute_change
+from services.identity.people.persons import account_closure, contact_change
 from tests.support.fakes.webauthn_authenticator import Authenticator
 from tests.support.identity.account_takeover import WAITS_FOR_ME, Act, give_mandate, while_refused, within
 from tests.support.identity.citizens import new_phone

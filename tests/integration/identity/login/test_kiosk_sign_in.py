@@ -15,10 +15,10 @@ from chassis.db.rate_limits import Rule
 from chassis.util import request_context
 from contracts import security
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
+from services.identity.authentication.sessions.domain import KIOSK_IDLE
+from services.identity.core.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
 from services.identity.login import at_kiosk
-from services.identity.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
-from services.identity.sessions.domain import KIOSK_IDLE
-from services.identity.web_sessions.commands import use_web_session
+from services.identity.oauth.web_sessions.commands import use_web_session
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.citizens import Citizen, new_phone
 from tests.support.identity.oauth_driver import claims_of

@@ -10,17 +10,17 @@ import pytest
 from sqlalchemy import select, text
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity import password_hashing
-from services.identity.account_recovery import store as recovery_store
-from services.identity.account_recovery import waiting_period
-from services.identity.auth_factors import enrolment, store
-from services.identity.auth_factors.domain import STEP_ATTEMPTS
-from services.identity.encryption import Cipher
+from services.identity.authentication.auth_factors import enrolment, store
+from services.identity.authentication.auth_factors.domain import STEP_ATTEMPTS
+from services.identity.authentication.otp.tables import one_time_codes
+from services.identity.core import password_hashing
+from services.identity.core.encryption import Cipher
+from services.identity.core.rate_limits.device_cookies import KNOWN_DEVICES, remember
+from services.identity.core.rate_limits.domain import KNOWLEDGE, SIGN_IN_CODE
 from services.identity.login import two_factor
 from services.identity.login.by_otp import MAX_CODES_PER_DAY
-from services.identity.otp.tables import one_time_codes
-from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, remember
-from services.identity.rate_limits.domain import KNOWLEDGE, SIGN_IN_CODE
+from services.identity.people.account_recovery import store as recovery_store
+from services.identity.people.account_recovery import waiting_period
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.account_takeover import while_refused
 from tests.support.identity.citizens import Citizen, new_phone

@@ -11,13 +11,13 @@ from sqlalchemy import text
 
 from chassis.util import request_context
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity.account_recovery import dispute_change
-from services.identity.auth_factors import enrolment, passkeys, store
-from services.identity.auth_factors.domain import MAX_PASSKEYS
+from services.identity.authentication.auth_factors import enrolment, passkeys, store
+from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.core.rate_limits.domain import PASSKEY_IP
 from services.identity.login import by_passkey, required_two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.rate_limits.domain import PASSKEY_IP
-from services.identity.security_notices.commands import notify_change
+from services.identity.people.account_recovery import dispute_change
 from tests.support.fakes.webauthn_authenticator import IS_COPIED, MAY_BE_COPIED, PRESENT, VERIFIED, Authenticator
 from tests.support.identity.oauth_driver import claims_of, race
 from tests.support.servers.processes import SLOW, wait_until

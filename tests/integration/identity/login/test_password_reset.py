@@ -23,32 +23,38 @@ from contracts.errors import (
     SignInTooOld,
     TooManyAttempts,
 )
-from services.identity import store
-from services.identity.account_recovery import assisted, dispute_change, ownership_proof, password_reset, waiting_period
-from services.identity.account_recovery.leftover_access import list_leftovers
-from services.identity.account_recovery.tables import recoveries
-from services.identity.auth_factors import store as factor_store
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.tables import identifiers
-from services.identity.key_derivation import Keys
+from services.identity.authentication.auth_factors import store as factor_store
+from services.identity.authentication.otp import queries as code_queries
+from services.identity.authentication.otp.tables import one_time_codes
+from services.identity.authentication.security_notices import disputes
+from services.identity.authentication.security_notices.queries import get_security_notices
+from services.identity.authentication.security_notices.tables import security_notices
+from services.identity.authentication.sessions import push_subscriptions
+from services.identity.authentication.sessions.queries import get_session
+from services.identity.core import store
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.tables import identifiers
+from services.identity.core.key_derivation import Keys
+from services.identity.core.rate_limits.device_cookies import remember
+from services.identity.core.rate_limits.domain import RECOVERY_IP
+from services.identity.delegation.mandate_requests import commands as mandate_requests
+from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates.queries import list_mandates
+from services.identity.delegation.postal_addresses import commands as postal
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in
-from services.identity.mandate_requests import commands as mandate_requests
-from services.identity.mandates import commands as mandates
-from services.identity.mandates.queries import list_mandates
-from services.identity.otp import queries as code_queries
-from services.identity.otp.tables import one_time_codes
-from services.identity.persons import account_closure, contact_change, contact_in_use_notices, password_change
-from services.identity.postal_addresses import commands as postal
-from services.identity.rate_limits.device_cookies import remember
-from services.identity.rate_limits.domain import RECOVERY_IP
-from services.identity.security_notices import disputes
-from services.identity.security_notices.queries import get_security_notices
-from services.identity.security_notices.tables import security_notices
-from services.identity.sessions import push_subscriptions
-from services.identity.sessions.queries import get_session
-from services.identity.staff import commands as staff
+from services.identity.people.account_recovery import (
+    assisted,
+    dispute_change,
+    ownership_proof,
+    password_reset,
+    waiting_period,
+)
+from services.identity.people.account_recovery.leftover_access import list_leftovers
+from services.identity.people.account_recovery.tables import recoveries
+from services.identity.people.persons import account_closure, contact_change, contact_in_use_notices, password_change
+from services.identity.people.staff import commands as staff
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD, race
 from tests.support.identity.password_reset import NEW, NOTIFY, Owner

@@ -9,17 +9,17 @@ import pytest
 from sqlalchemy import text
 
 from contracts.errors import InvalidInput, NotFound, SignInRefused
-from services.identity import account_creation
-from services.identity.accounts.domain import Account
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
-from services.identity.key_derivation import LimitKeys
+from services.identity.core import account_creation
+from services.identity.core.accounts.domain import Account
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.key_derivation import LimitKeys
+from services.identity.core.rate_limits.domain import SIGN_IN_ACCOUNT
+from services.identity.core.rate_limits.store import spent
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from services.identity.login.rate_limits import limit_sign_in
-from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT
-from services.identity.rate_limits.store import spent
-from services.identity.staff import queries
+from services.identity.people.staff import queries
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.citizens import Citizen, new_phone

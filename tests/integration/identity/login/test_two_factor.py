@@ -12,20 +12,20 @@ from sqlalchemy import text
 from chassis.db.key_rotation import reencrypt
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity.auth_factors import enrolment, store
-from services.identity.auth_factors.domain import KEY_PURPOSE, STEP_ATTEMPTS
-from services.identity.auth_factors.tables import totp_factors
+from services.identity.authentication.auth_factors import enrolment, store
+from services.identity.authentication.auth_factors.domain import KEY_PURPOSE, STEP_ATTEMPTS
+from services.identity.authentication.auth_factors.tables import totp_factors
+from services.identity.authentication.sessions.queries import get_session
+from services.identity.core.encryption import Cipher
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
+from services.identity.core.key_derivation import Keys
+from services.identity.core.rate_limits.domain import PASSWORD_AGAIN, SECOND_FACTOR
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
-from services.identity.encryption import Cipher
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
-from services.identity.key_derivation import Keys
 from services.identity.login import by_password, required_two_factor, two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.persons import password_change
-from services.identity.persons import security_overview as queries
-from services.identity.rate_limits.domain import PASSWORD_AGAIN, SECOND_FACTOR
-from services.identity.sessions.queries import get_session
+from services.identity.people.persons import password_change
+from services.identity.people.persons import security_overview as queries
 from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD, Driver, claims_of, race
 from tests.support.identity.two_factor import Owner, sent_code
 

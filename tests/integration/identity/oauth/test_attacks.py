@@ -9,11 +9,11 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from chassis.util import request_context
-from services.identity.key_derivation import LimitKeys
-from services.identity.otp import commands as codes
-from services.identity.otp.domain import Recipient
-from services.identity.rate_limits import store
-from services.identity.rate_limits.domain import PROTOCOL_IP
+from services.identity.authentication.otp import commands as codes
+from services.identity.authentication.otp.domain import Recipient
+from services.identity.core.key_derivation import LimitKeys
+from services.identity.core.rate_limits import store
+from services.identity.core.rate_limits.domain import PROTOCOL_IP
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.oauth_driver import BASE, CHALLENGE, COOKIE_KEY, REDIRECTS, VERIFIER, returned
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.identity.sessions.domain import SESSION_ABSOLUTE, SESSION_IDLE
+from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE, SESSION_IDLE
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import CHALLENGE, REDIRECTS, login_page, race, returned
 

@@ -16,12 +16,12 @@ from chassis.webhooks.retry_policy import DELAYS, Result
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
 from services.identity import commands
+from services.identity.authentication.sessions import commands as sessions
+from services.identity.authentication.sessions.tables import logout_notices
+from services.identity.core.tables import browser_sessions
 from services.identity.notices.commands import LEASE, MAX_PER_CLIENT
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.oauth.logout_token import EVENT
-from services.identity.sessions import commands as sessions
-from services.identity.sessions.tables import logout_notices
-from services.identity.tables import browser_sessions
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY, claims_of, header_of, race
 from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait_until
 

@@ -7,7 +7,8 @@ import json
 import pytest
 from joserfc.jwk import ECKey, OctKey, OKPKey, RSAKey
 
-from services.identity import commands, store
+from services.identity import commands
+from services.identity.core import store
 from tests.support.identity.client_registration import CALLBACK, MINIMAL, register, registered, send, token_for
 from tests.support.identity.oauth_driver import CLIENT_KEY, REDIRECTS, SECRETS, basic, race
 

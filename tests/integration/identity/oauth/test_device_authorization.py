@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy import select, text
 
 from services.identity import commands
-from services.identity.clients.domain import DEVICE_CODE
-from services.identity.device_flow import domain, tables
-from services.identity.device_flow.domain import MAX_WAITING, MAX_WRONG, MAX_WRONG_OF_ALL
+from services.identity.authentication.device_flow import domain, tables
+from services.identity.authentication.device_flow.domain import MAX_WAITING, MAX_WRONG, MAX_WRONG_OF_ALL
+from services.identity.core.clients.domain import DEVICE_CODE
 from tests.support.identity.oauth_driver import BASE, claims_of, race
 
 WRONG = "BBBB-BBBB"

@@ -11,10 +11,10 @@ from contracts.actors import FILE_SCOPE
 from contracts.errors import InvalidInput
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth import oauth_endpoints
-from services.identity.clients.domain import AUTH_METHODS, GRANTS, MACHINE_SCOPES, SCOPES
+from services.identity.authentication.sessions import commands as sessions
+from services.identity.authentication.sessions.tables import logout_notices
+from services.identity.core.clients.domain import AUTH_METHODS, GRANTS, MACHINE_SCOPES, SCOPES
 from services.identity.oauth.endpoints.router import ENDPOINTS
-from services.identity.sessions import commands as sessions
-from services.identity.sessions.tables import logout_notices
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import BASE, SECRETS, basic, claims_of, header_of, returned

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.identity.clients.domain import CLIENT_CREDENTIALS
+from services.identity.core.clients.domain import CLIENT_CREDENTIALS
 from tests.support.factories.dpop_proofs import make_key, make_proof
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_clients import register

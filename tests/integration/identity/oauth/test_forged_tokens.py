@@ -10,7 +10,7 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey, OctKey, RSAKey
 
-from services.identity.clients.domain import CLIENT_CREDENTIALS
+from services.identity.core.clients.domain import CLIENT_CREDENTIALS
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_clients import register
 from tests.support.identity.oauth_driver import Driver, claims_of, header_of

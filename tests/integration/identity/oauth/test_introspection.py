@@ -8,7 +8,7 @@ from joserfc import jwt
 from joserfc.jwk import KeySet
 
 from contracts.errors import InvalidInput
-from services.identity.clients.domain import CLIENT_CREDENTIALS
+from services.identity.core.clients.domain import CLIENT_CREDENTIALS
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_clients import register
 from tests.support.identity.oauth_driver import BASE, REDIRECTS, Driver, basic, claims_of, header_of, mail_of

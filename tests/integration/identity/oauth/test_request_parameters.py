@@ -7,9 +7,9 @@ import json
 import pytest
 from sqlalchemy import update
 
-from services.identity.identifiers.store import raise_level
+from services.identity.core.identifiers.store import raise_level
+from services.identity.core.tables import browser_sessions
 from services.identity.oauth.endpoints.response_modes import MAX_HINT
-from services.identity.tables import browser_sessions
 from tests.support.identity.oauth_driver import BASE, REDIRECTS, claims_of, login_page, mail_of, returned
 
 

@@ -11,12 +11,12 @@ from sqlalchemy import select, text
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from services.identity import commands
-from services.identity.clients.domain import Client
-from services.identity.mandate_requests import commands as requests
-from services.identity.mandates import commands as mandates
-from services.identity.mandates import granted_via_apps, queries
-from services.identity.security_notices.tables import security_notices
-from services.identity.staff import commands as staff
+from services.identity.authentication.security_notices.tables import security_notices
+from services.identity.core.clients.domain import Client
+from services.identity.delegation.mandate_requests import commands as requests
+from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates import granted_via_apps, queries
+from services.identity.people.staff import commands as staff
 from tests.support.identity.client_registration import CALLBACK, registered
 from tests.support.identity.oauth_driver import BASE, REDIRECTS, SCOPE, SECRETS, claims_of, returned
 

@@ -16,11 +16,11 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from chassis.db.key_rotation import reencrypt
-from services.identity.clients.domain import Client
+from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE
+from services.identity.core.clients.domain import Client
+from services.identity.core.encryption import Cipher, DecryptionError
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
-from services.identity.encryption import Cipher, DecryptionError
 from services.identity.oauth import signing_keys
-from services.identity.sessions.domain import SESSION_ABSOLUTE
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY, Driver, header_of
 from tests.support.servers.command_line import call_command

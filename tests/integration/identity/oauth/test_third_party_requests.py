@@ -7,9 +7,9 @@ import json
 
 import pytest
 
-from services.identity.encryption import hash_secret
-from services.identity.identifiers import store
-from services.identity.identifiers.domain import Particulars
+from services.identity.core.encryption import hash_secret
+from services.identity.core.identifiers import store
+from services.identity.core.identifiers.domain import Particulars
 from tests.support.identity.oauth_driver import SECRETS, basic, claims_of, login_page, mail_of, returned
 
 # Parameters

@@ -12,16 +12,16 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from contracts.id_numbers import with_check_digit
 from services.identity import commands
-from services.identity.clients.domain import TOKEN_EXCHANGE
-from services.identity.counter_presence import commands as presence_commands
-from services.identity.counter_presence import tables
-from services.identity.counter_presence.domain import MAX_UNKNOWN, mask_name
-from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
+from services.identity.authentication.counter_presence import commands as presence_commands
+from services.identity.authentication.counter_presence import tables
+from services.identity.authentication.counter_presence.domain import MAX_UNKNOWN, mask_name
+from services.identity.authentication.otp.queries import get_codes
+from services.identity.core.clients.domain import TOKEN_EXCHANGE
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import Particulars
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ACCESS_TOKEN
 from services.identity.oauth.tokens import family_of
-from services.identity.otp.queries import get_codes
 from tests.support.identity.oauth_driver import claims_of, race
 from tests.support.identity.token_exchange import citizen, clerk, presence
 

@@ -16,8 +16,8 @@ from joserfc.jwk import KeySet
 from sqlalchemy import text
 
 from services.identity import commands
-from services.identity.clients.domain import REFRESH_TOKEN_ABSOLUTE, SECRET_AUTH_METHODS, Client
-from services.identity.encryption import hash_secret
+from services.identity.core.clients.domain import REFRESH_TOKEN_ABSOLUTE, SECRET_AUTH_METHODS, Client
+from services.identity.core.encryption import hash_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import CODE_LIFETIME, REFRESH_GRACE, REFRESH_TOKEN_IDLE, TokenFamily
 from services.identity.oauth.resource_indicators import BROKER

@@ -44,7 +44,7 @@ with fast_imports(keeps_blocks=True):
 
     eventlet.monkey_patch()
     from chassis.runtime.run import offload
-    from services.identity.password_hashing import hasher
+    from services.identity.core.password_hashing import hasher
 
 before = psutil.Process().memory_info().rss
 for _ in eventlet.GreenPool(10).imap(lambda _: offload(hasher.hash, "a password"), range(30)):

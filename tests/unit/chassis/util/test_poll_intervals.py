@@ -11,8 +11,8 @@ from chassis.runtime.service import Service
 from chassis.util import poll_intervals
 from gateway.auth import sessions
 from services.cases.service import CasesService
+from services.identity.authentication.upstreams import login_buttons
 from services.identity.notices import staff_sync_scheduler
-from services.identity.upstreams import login_buttons
 from services.notify.custom_templates import cache
 
 

@@ -12,7 +12,7 @@ from gateway.i18n import CATALOGUES
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.account import postal_address
 from gateway.web.form_rewriting import with_checksums, with_languages, with_lengths
-from services.identity.postal_addresses import domain
+from services.identity.delegation.postal_addresses import domain
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.repository import find_files

@@ -1,0 +1,46 @@
+"""Account linking: links accounts with people's ids at an upstream (an external login). The owner of an account is
+notified of each new link, because whoever has that login can get in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts import security
+from contracts.errors import NotFound
+from services.identity.authentication.auth_factors.sign_in_methods import has_password
+from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.authentication.upstreams import login_buttons, store
+from services.identity.core.transaction import Transaction
+
+KIND = "upstream"
+"""The kind of such a link among the sign-in methods that a person can remove."""
+
+
+def link(tx: Transaction, subject: str, upstream: str, their_subject: str) -> None:
+    store.add_link(tx.session, upstream, their_subject, subject, tx.now)
+    notify_change(tx, subject, security.UPSTREAM_ADDED)
+
+
+def shown(tx: Transaction, subject: str) -> dict[str, Any]:
+    """Return an account's links with upstreams as its owner sees them, and whether the account has a password. Nothing
+    is read if the platform has no upstream."""
+    if not login_buttons.any_exist(tx.session):
+        return {"upstreams": [], "has_password": True}
+    links = [
+        {
+            "id": row.name,
+            "label": row.label,
+            "is_open": row.is_open,
+            "added_at": row.linked_at.isoformat(),
+            "used_at": row.used_at.isoformat(),
+        }
+        for row in store.list_links(tx.session, subject)
+    ]
+    return {"upstreams": links, "has_password": has_password(tx, subject)}
+
+
+def unlink(tx: Transaction, subject: str, upstream: str) -> None:
+    """Remove the account's link with an upstream. The caller has locked the account. Raise `NotFound` if there is
+    none."""
+    if not store.remove_links(tx.session, subject, upstream):
+        raise NotFound("factor", KIND)

@@ -1,0 +1,59 @@
+"""Loads and saves proofs that a citizen stands at the counter. Callers pass the secret of a proof as its hash."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, fields
+from datetime import datetime
+
+from sqlalchemy import delete, exists, insert, or_, select
+
+from chassis.db.database import Session
+from services.identity.authentication.counter_presence.domain import AUTHORITY, Presence
+from services.identity.authentication.counter_presence.tables import presences, visits
+
+_ROW = [presences.c[field.name] for field in fields(Presence)]
+
+
+def add(session: Session, presence: Presence) -> None:
+    session.execute(insert(presences).values(asdict(presence)))
+
+
+def take(session: Session, secret_hash: str, clerk: str, now: datetime) -> Presence | None:
+    """Return a clerk's proof that a citizen stands at the counter, and delete it. So it works only once, even if it is
+    used twice at the same time."""
+    is_it = (presences.c.secret_hash == secret_hash, presences.c.clerk == clerk, presences.c.expires_at > now)
+    row = session.execute(delete(presences).where(*is_it).returning(*_ROW)).first()
+    return Presence(**row._mapping) if row else None
+
+
+def remove_expired(session: Session, now: datetime) -> None:
+    session.execute(delete(presences).where(presences.c.expires_at < now))
+
+
+def is_served(session: Session, clerk: str, subject: str, now: datetime) -> bool:
+    """Return whether this clerk serves this person now: the clerk has proved that the person stands at the counter, and
+    the visit has not ended. Somebody who has only sent a written authority is not there."""
+    proof, visit = presences.c, visits.c
+    proved = exists().where(
+        proof.clerk == clerk, proof.subject == subject, proof.expires_at > now, proof.way != AUTHORITY
+    )
+    visits_now = exists().where(
+        visit.clerk == clerk, visit.subject == subject, visit.ends_at > now, ~visit.checks.contains([AUTHORITY])
+    )
+    return bool(session.execute(select(or_(proved, visits_now))).scalar_one())
+
+
+def find_visitor(session: Session, secret_hash: str, clerk: str, now: datetime) -> str | None:
+    """Return the person who stands at this clerk's counter in an open visit. Return None if the visit has ended, or if
+    it is that of a company or of somebody who is not there."""
+    row = visits.c
+    is_it = (row.secret_hash == secret_hash, row.clerk == clerk, row.ends_at > now, ~row.checks.contains([AUTHORITY]))
+    return session.execute(select(row.subject).where(*is_it, row.membership.is_(None))).scalar_one_or_none()
+
+
+def is_visit_live(session: Session, secret_hash: str, now: datetime) -> bool:
+    row = visits.c
+    return (
+        session.execute(select(row.subject).where(row.secret_hash == secret_hash, row.ends_at > now)).first()
+        is not None
+    )

@@ -1,0 +1,1 @@
+"""Clients' connections and permissions at the message broker."""

@@ -1,0 +1,1 @@
+"""What all subdomains share: accounts, clients, keys, rate limits, the audit log and the transaction."""

@@ -1,0 +1,228 @@
+"""Invites, admits and removes a company's members. Each change locks the company first, and checks rights after that.
+
+Rights come from the company, not from the member who granted them. So handlers stay when their manager leaves.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from chassis.messaging import outbox
+from contracts import typed
+from contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
+from contracts.events import CompanyMembersChanged
+from contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
+from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
+from services.identity.core import store as identity_store
+from services.identity.core.assurance import CHECKED
+from services.identity.core.identifiers import store as persons
+from services.identity.core.identifiers.domain import PHONE, mask, require_document
+from services.identity.core.rate_limits.domain import COMPANY_INVITATION
+from services.identity.core.rate_limits.limiter import enforce_rate_limit
+from services.identity.core.transaction import Transaction
+from services.identity.delegation.companies import store
+from services.identity.delegation.companies.domain import (
+    MANAGED_ROLES,
+    MAX_COMPANIES_OF_STAFF,
+    CompanyMember,
+    invalid,
+    require_items,
+)
+from services.identity.delegation.mandates.domain import require_known_client
+
+
+def require_member(tx: Transaction, membership: object) -> CompanyMember:
+    """Return the caller's own membership with this id. Raise `NotFound`."""
+    member = store.load_accepted(tx.session, membership, require_known_client(tx.actor), tx.now)
+    if member is None:
+        raise NotFound("company")
+    return member
+
+
+def require_manager(tx: Transaction, membership: object) -> CompanyMember:
+    member = require_member(tx, membership)
+    if not MANAGED_ROLES[member.role]:
+        raise NotPermitted("manage_company")
+    return member
+
+
+def lock_as_manager(tx: Transaction, membership: object) -> CompanyMember:
+    store.lock(tx.session, require_manager(tx, membership).company)
+    require_not_refused(tx, tx.actor.subject)
+    # the caller may have been removed while we waited for the lock
+    return require_manager(tx, membership)
+
+
+def invite(tx: Transaction, membership: str, person: object, role: str, items: Sequence[str] = ()) -> str:
+    """Invite the owner of a phone or ID number, and return the invitation's id. Nothing shows whether they have an
+    account. It replaces an open invitation to the same number, and a member who accepts it gets the new rights."""
+    session, vault = tx.session, tx.keys.vault
+    own = lock_as_manager(tx, membership)
+    if role not in MANAGED_ROLES[own.role]:
+        raise invalid("/role", "enum", list(MANAGED_ROLES[own.role]))
+    covered = require_items(role, items)
+    phone = typed.phone(person) if isinstance(person, str) else None
+    number = (PHONE, phone) if phone else require_document(person, "/person")
+    invited, index = persons.find(session, vault, *number), vault.encrypt(own.company, *number).index
+    if invited == own.person:
+        raise invalid("/person", "not", "yourself")
+    members = store.list_members(session, own.company, tx.now)
+    _require_representative(members, "invite_member")
+    if earlier := next((each for each in members if each.named_index == index and own.can_remove(each)), None):
+        if (earlier.role, earlier.items) == (role, covered):
+            return earlier.id
+        remove(tx, earlier)
+        members.remove(earlier)
+    if len(members) >= MAX_MEMBERS:
+        raise invalid("/person", "maxItems", MAX_MEMBERS)
+    if role == MANAGER and sum(each.role == MANAGER for each in members) >= MAX_MANAGERS:
+        raise invalid("/role", "maxItems", MAX_MANAGERS)
+    enforce_rate_limit(tx, [tx.keys.limits.bucket(COMPANY_INVITATION, own.company)])
+    invitation = CompanyMember(
+        str(uuid.uuid4()), own.company, invited, role, tx.now, tx.actor.subject, covered, mask(*number), index
+    )
+    store.add(session, invitation)
+    if invited is not None:
+        publish(tx, invitation, "invited")
+    return invitation.id
+
+
+def accept(tx: Transaction, membership: str) -> None:
+    """Accept an invitation to the caller. This is idempotent."""
+    person = require_known_client(tx.actor)
+    store.lock(tx.session, person)
+    invitation = _lock_company_of(tx, membership, of=person)
+    if not invitation.is_invitation:
+        return
+    if tx.actor.acr < CHECKED:
+        raise StepUpRequired(CHECKED)
+    members = store.list_members(tx.session, invitation.company, tx.now)
+    if _require_representative(members, "accept_membership").person == person:
+        raise ActionNotAllowed("accept_membership", REPRESENTATIVE)
+    require_room(tx, person, invitation.company)
+    if previous := find_member(members, person):
+        remove(tx, previous)
+    accepted = {"person": person, "accepted_at": tx.now, "named": None, "named_index": None}
+    # the end of the previous membership has ended this invitation, too
+    store.update_member(tx.session, invitation.id, **accepted, ended_at=None, ended_by=None)
+    publish(tx, replace(invitation, person=person), "joined")
+
+
+def end(tx: Transaction, membership: str) -> None:
+    """Remove a member or withdraw an invitation. With their own id, the caller leaves or declines."""
+    person = require_known_client(tx.actor)
+    member = _lock_company_of(tx, membership)
+    if store.load(tx.session, membership, tx.now, of=person) is None:
+        own = find_member(store.list_members(tx.session, member.company, tx.now), person)
+        if own is None:
+            raise NotFound("company")
+        if not own.can_remove(member):
+            raise NotPermitted("end_membership")
+    remove(tx, member)
+
+
+def review(tx: Transaction, membership: str, keep: bool) -> None:
+    """Keep or remove everybody else, as a new representative. A repeated call changes nothing."""
+    own = lock_as_manager(tx, membership)
+    if own.role != REPRESENTATIVE:
+        raise NotPermitted("review_members")
+    store.update_member(tx.session, own.id, needs_review=False)
+    if own.needs_review and not keep:
+        for member in store.list_members(tx.session, own.company, tx.now):
+            if member.id != own.id:
+                remove(tx, member)
+
+
+def leave_all(tx: Transaction, person: str) -> None:
+    for member in _lock_memberships(tx, person):
+        remove(tx, member)
+
+
+def remove_invited_since(tx: Transaction, person: str, since: datetime) -> None:
+    """Remove whom this account has invited since a thief may have used it, and whom those have invited."""
+    for own in _lock_memberships(tx, person):
+        suspects = {person}
+        for member in store.list_members(tx.session, own.company, tx.now):
+            if member.offered_by in suspects and member.offered_at > since and member.role != REPRESENTATIVE:
+                remove(tx, member)
+                if not member.is_invitation:
+                    suspects.add(str(member.person))
+
+
+def move_all(tx: Transaction, source: str, account: str) -> None:
+    """Move memberships to the person's other account. Where both are members, the wider rights stay."""
+    for member in _lock_memberships(tx, source):
+        other = find_member(store.list_members(tx.session, member.company, tx.now), account)
+        remove(tx, member)
+        if other is None or _rights(other) < _rights(member):
+            if other is not None:
+                remove(tx, other)
+            join(tx, replace(member, id=str(uuid.uuid4()), person=account))
+    store.move(tx.session, source, account)
+
+
+def _rights(member: CompanyMember) -> tuple[int, bool]:
+    return len(MANAGED_ROLES[member.role]), not member.items
+
+
+def _lock_memberships(tx: Transaction, person: str) -> list[CompanyMember]:
+    for company in sorted({row.company for row in store.list_of_person(tx.session, person, tx.now)}):
+        store.lock(tx.session, company)
+    return [store.member_of(row) for row in store.list_of_person(tx.session, person, tx.now) if row.accepted_at]
+
+
+def _lock_company_of(tx: Transaction, membership: str, of: str | None = None) -> CompanyMember:
+    if member := store.load(tx.session, membership, tx.now, of=of):
+        store.lock(tx.session, member.company)
+        member = store.load(tx.session, membership, tx.now, of=of)
+    if member is None:
+        raise NotFound("company")
+    return member
+
+
+def find_member(members: Sequence[CompanyMember], person: str) -> CompanyMember | None:
+    return next((each for each in members if each.person == person and not each.is_invitation), None)
+
+
+def find_representative(members: Sequence[CompanyMember]) -> CompanyMember | None:
+    return next((each for each in members if each.role == REPRESENTATIVE), None)
+
+
+def _require_representative(members: Sequence[CompanyMember], action: str) -> CompanyMember:
+    representative = find_representative(members)
+    if representative is None:
+        raise ActionNotAllowed(action, "no-representative")
+    return representative
+
+
+def require_room(tx: Transaction, person: str, company: str) -> None:
+    """Raise `InvalidInput` if the person, whose account is locked, belongs to too many other companies."""
+    account = identity_store.get_account(tx.session, person)
+    if account is None:
+        raise NotFound("person")
+    limit = MAX_COMPANIES_OF_STAFF if account.roles else MAX_COMPANIES
+    rows = store.list_of_person(tx.session, person, tx.now)
+    if sum(row.accepted_at is not None and row.company != company for row in rows) >= limit:
+        raise invalid("/credit_code", "maxItems", limit)
+
+
+def join(tx: Transaction, member: CompanyMember) -> None:
+    store.add(tx.session, member)
+    publish(tx, member, "joined")
+
+
+def remove(tx: Transaction, member: CompanyMember) -> None:
+    store.update_member(tx.session, member.id, ended_at=tx.now, ended_by=tx.actor.hand)
+    if not member.is_invitation:
+        # otherwise they could come back, or bring somebody in, after they have left
+        store.end_invitations(tx.session, member.company, str(member.person), tx.actor.hand, tx.now)
+        publish(tx, member, "left")
+
+
+def publish(tx: Transaction, member: CompanyMember, change: str) -> None:
+    items = " ".join(member.items) or "-"
+    event = CompanyMembersChanged(member.company, str(member.person), change, member.role, items)
+    outbox.add(tx.session, event, sequence=identity_store.next_sequence(tx.session, member.company), actor=tx.actor)

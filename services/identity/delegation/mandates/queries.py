@@ -1,0 +1,54 @@
+"""Lists permissions to act for another person (mandates), as either of the two people may see them."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import Any
+
+from services.identity.core.transaction import Transaction
+from services.identity.delegation.mandates import domain, store
+from services.identity.delegation.mandates.store import NamedMandate
+
+
+def list_mandates(tx: Transaction) -> dict[str, Any]:
+    """Return the permissions to act that the caller has `given` and `received`, the newest first.
+
+    Offers that have expired are missing in `received`.
+    """
+    subject, now = domain.require_own(tx.actor), tx.now
+    found = store.list_of(tx.session, subject)
+    received = [
+        named
+        for named in found
+        if named.mandate.agent == subject and (named.mandate.accepted_at or named.mandate.is_offered(now))
+    ]
+    given = [named for named in found if named.mandate.principal == subject]
+    return {
+        name: [view(each, subject, now) for each in side] for name, side in (("given", given), ("received", received))
+    }
+
+
+def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
+    """Return a permission to act, as this person may see it.
+
+    The person who gives it sees the other one's name only after that person has accepted. Otherwise they could find out
+    whose a phone number or ID number is.
+    """
+    mandate = named.mandate
+    is_given = mandate.principal == subject
+    agent = named.agent if mandate.accepted_at else mandate.named
+    return {
+        "id": mandate.id,
+        "kind": mandate.kind,
+        "name": agent if is_given else named.principal,
+        "item": mandate.item,
+        "number": mandate.number,
+        "status": mandate.status(now),
+        "created_at": _time(mandate.created_at),
+        "ends_at": _time(mandate.ended_at or mandate.ends_at),
+        "ended_by": mandate.ended_by,
+    }
+
+
+def _time(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -1,0 +1,138 @@
+"""Loads and saves permissions to act for another person (mandates)."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Collection
+from dataclasses import asdict, dataclass, fields
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Select, Text, cast, func, insert, select, update
+
+from chassis.db.database import Session
+from services.identity.core import tables as identity_tables
+from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
+from services.identity.delegation.mandates.tables import mandates
+
+_ROW = [mandates.c[field.name] for field in fields(Mandate)]
+_MAX_LISTED = 200
+_MAX_PRINCIPALS = 30
+"""How many people an access token names at most. It has to fit into an HTTP header."""
+
+
+@dataclass(frozen=True, slots=True)
+class NamedMandate:
+    """A permission to act for another person, with the names of both people."""
+
+    mandate: Mandate
+    principal: str
+    agent: str | None
+
+
+def add(session: Session, mandate: Mandate) -> None:
+    session.execute(insert(mandates).values(asdict(mandate)))
+
+
+def load(session: Session, mandate_id: object, *, lock: bool = False) -> Mandate | None:
+    """Return the permission to act with this id, or None. If the text is not an id, the result is None, too."""
+    try:
+        known = str(uuid.UUID(str(mandate_id)))
+    except ValueError:
+        return None
+    found = select(*_ROW).where(mandates.c.id == known)
+    row = session.execute(found.with_for_update() if lock else found).first()
+    return Mandate(**row._mapping) if row else None
+
+
+def list_of(session: Session, subject: str) -> list[NamedMandate]:
+    """Return the permissions to act that this person has given or received, the newest first."""
+    principal, agent = (identity_tables.accounts.alias(name) for name in ("principal", "agent"))
+    joined = mandates.join(principal, principal.c.subject == mandates.c.principal).outerjoin(
+        agent, agent.c.subject == mandates.c.agent
+    )
+    is_mine = (mandates.c.principal == subject) | (mandates.c.agent == subject)
+    found = select(*_ROW, principal.c.name.label("principal_name"), agent.c.name.label("agent_name"))
+    found = (
+        found.select_from(joined)
+        .where(is_mine)
+        .order_by(mandates.c.created_at.desc(), mandates.c.id)
+        .limit(_MAX_LISTED)
+    )
+    return [_named(row) for row in session.execute(found)]
+
+
+def _named(row: Any) -> NamedMandate:
+    values = dict(row._mapping)
+    principal, agent = values.pop("principal_name"), values.pop("agent_name")
+    return NamedMandate(Mandate(**values), principal, agent)
+
+
+def count_since(session: Session, principal: str, since: datetime) -> int:
+    mine = (mandates.c.principal == principal, mandates.c.created_at > since)
+    return int(session.execute(select(func.count()).where(*mine)).scalar_one())
+
+
+def count_open(session: Session, principal: str, now: datetime) -> int:
+    mine = (mandates.c.principal == principal, mandates.c.ended_at.is_(None), mandates.c.ends_at > now)
+    return int(session.execute(select(func.count()).where(*mine)).scalar_one())
+
+
+def has_guardian(session: Session, subject: str, now: datetime) -> bool:
+    row = mandates.c
+    live = (row.principal == subject, row.kind == GUARDIANSHIP, row.ended_at.is_(None), row.ends_at > now)
+    return session.execute(select(row.id).where(*live).limit(1)).first() is not None
+
+
+def select_principals(agent: str, now: datetime) -> Select[Any]:
+    """Select the people for whom this person may act now: wards first, then by the newest permission."""
+    row = mandates.c
+    live = (row.agent == agent, row.accepted_at.is_not(None), row.ended_at.is_(None), row.ends_at > now)
+    found = select(row.principal).where(*live).group_by(row.principal).limit(_MAX_PRINCIPALS)
+    is_ward, newest = func.bool_or(row.kind == GUARDIANSHIP), func.max(row.created_at)
+    return found.order_by(is_ward.desc(), newest.desc(), row.principal)
+
+
+def lock_account(session: Session, subject: str) -> None:
+    """Lock the account until the transaction ends, so that its permissions to act are counted correctly even if two are
+    given at the same time."""
+    account = identity_tables.accounts.c
+    session.execute(select(account.subject).where(account.subject == subject).with_for_update())
+
+
+def accept(session: Session, mandate_id: str, now: datetime) -> None:
+    session.execute(update(mandates).where(mandates.c.id == mandate_id).values(accepted_at=now))
+
+
+def end(session: Session, mandate_id: str, by: str, now: datetime) -> None:
+    session.execute(update(mandates).where(mandates.c.id == mandate_id).values(ended_at=now, ended_by=by))
+
+
+def end_given(session: Session, principal: str, ids: Collection[str], now: datetime) -> None:
+    """End those of these permissions to act that this person has given. Guardianships stay."""
+    given = (mandates.c.principal == principal, mandates.c.kind == AUTHORISATION, cast(mandates.c.id, Text).in_(ids))
+    session.execute(
+        update(mandates).where(*given, mandates.c.ended_at.is_(None)).values(ended_at=now, ended_by="principal")
+    )
+
+
+def end_given_since(session: Session, principal: str, since: datetime, by: str, now: datetime) -> None:
+    """End the permissions to act that this person has given after the time `since`, also those that were not accepted.
+    Guardianships stay, because they are confirmed by a clerk and nobody can give one in a browser."""
+    given = (mandates.c.principal == principal, mandates.c.kind == AUTHORISATION, mandates.c.created_at > since)
+    session.execute(update(mandates).where(*given, mandates.c.ended_at.is_(None)).values(ended_at=now, ended_by=by))
+
+
+def move(session: Session, source: str, account: str) -> None:
+    """Move the permissions to act that the account `source` has given and received to another account of the same
+    person. Those between these two accounts are not moved."""
+    row = mandates.c
+    for own, other in ((row.principal, row.agent), (row.agent, row.principal)):
+        theirs = (own == source, other.is_distinct_from(account))
+        session.execute(update(mandates).where(*theirs).values({own: account}))
+
+
+def end_guardianships(session: Session, principal: str, agent: str, by: str, now: datetime) -> None:
+    """End the guardianships between these two people, because a new one replaces them."""
+    pair = (mandates.c.principal == principal, mandates.c.agent == agent, mandates.c.kind == GUARDIANSHIP)
+    session.execute(update(mandates).where(*pair, mandates.c.ended_at.is_(None)).values(ended_at=now, ended_by=by))

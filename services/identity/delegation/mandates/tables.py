@@ -1,0 +1,32 @@
+"""The table of permissions to act for another person (mandates). A row stays after the permission has ended. So people
+can see who could act for them, and until when."""
+
+from __future__ import annotations
+
+from sqlalchemy import Column, ForeignKey, Index, Table, Text
+from sqlalchemy.dialects.postgresql import UUID
+
+from services.identity.core.tables import Moment, metadata
+
+mandates = Table(
+    "mandates",
+    metadata,
+    Column("id", UUID(as_uuid=False), primary_key=True),
+    Column("kind", Text, nullable=False),
+    Column("principal", Text, ForeignKey("accounts.subject"), nullable=False),
+    # null if the person who was named has no account. The person who gives the permission does not learn this
+    Column("agent", Text, ForeignKey("accounts.subject")),
+    Column("named", Text),  # the name by which the principal named the agent, masked
+    Column("item", Text),
+    Column("number", Text),
+    Column("created_at", Moment, nullable=False),
+    Column("accepted_at", Moment),
+    Column("ends_at", Moment, nullable=False),
+    Column("ended_at", Moment),
+    Column("ended_by", Text),
+    Column("confirmed_by", Text),  # the clerk who has confirmed the mandate
+    # the client with which it was given. Null if an earlier release has saved it
+    Column("client", Text),
+    Index("mandates_of_principal", "principal", "created_at"),
+    Index("mandates_of_agent", "agent", "created_at"),
+)

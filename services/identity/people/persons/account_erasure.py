@@ -1,0 +1,50 @@
+"""Erasure of a closed account's personal data: everything that identifies the person is deleted, and what the law
+requires is retained."""
+
+from __future__ import annotations
+
+import secrets
+
+from sqlalchemy import Table, delete, update
+
+from chassis.db.database import Session
+from services.identity.authentication.sessions.tables import logout_notices
+from services.identity.core import password_hashing, tables
+from services.identity.core.identifiers.tables import assurance_changes
+from services.identity.core.transaction import Transaction
+
+RETAINED_TABLES = (tables.accounts, assurance_changes, logout_notices)
+"""The tables whose rows stay when an account is closed. They show that the account existed, under its permanent id, and
+who checked whose identity.
+
+The access log and the cases stay, too, because the log must not be changed and the law requires the cases. They contain
+this id and nothing else about the person. Logout notices are deleted when they were sent.
+"""
+
+
+def erase(tx: Transaction, subject: str) -> None:
+    """Erase the personal data of an account. The caller must first end its sessions."""
+    for table in reversed(tables.metadata.sorted_tables):
+        if table not in RETAINED_TABLES:
+            _erase(tx.session, table, subject)
+    # nobody can type in such a user name, and no password fits this hash
+    left = {
+        "username": f"closed {secrets.token_hex(16)}",
+        "password_hash": password_hashing.DUMMY_HASH,
+        "name": "",
+        "email": None,
+        "roles": (),
+        "department": None,
+        "staff_number": None,
+        "assurance": 1,
+        "closed_at": tx.now,
+    }
+    tx.session.execute(update(tables.accounts).where(tables.accounts.c.subject == subject).values(left))
+
+
+def _erase(session: Session, table: Table, subject: str) -> None:
+    """Delete the rows of this table that refer to the account. In all tables except `RETAINED_TABLES`, such rows belong
+    to the person."""
+    for column in table.columns:
+        if any(key.column is tables.accounts.c.subject for key in column.foreign_keys):
+            session.execute(delete(table).where(column == subject))

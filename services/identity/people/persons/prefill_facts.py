@@ -1,0 +1,84 @@
+"""Returns facts about a person that the platform knows, with which forms are prefilled."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import groupby
+from operator import attrgetter
+from typing import Any
+
+from sqlalchemy import Row
+
+from chassis.db.prepared_statements import Prepared
+from contracts.actors import Actor
+from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, PHONE
+from services.identity.core.identifiers.store import decrypt_row
+from services.identity.core.transaction import Transaction
+from services.identity.delegation.companies import store as companies
+from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
+from services.identity.delegation.postal_addresses.store import decrypt_address
+
+# this statement runs for each application. It also returns one row for a person who has confirmed nothing
+_FIND = Prepared(
+    "known_facts",
+    """
+    SELECT account.subject, account.name, account.locale, known.kind, known.sealed, known.key_id,
+        postal.sealed AS postal_address
+    FROM accounts AS account
+    -- of somebody who has only sent a written authority, the clerk has read the number there
+    LEFT JOIN identifiers AS known ON known.subject = account.subject AND (
+        known.confirmed_at IS NOT NULL
+        OR known.subject = ANY (:absent) AND known.kind = ANY (:documents) AND account.password_hash IS NULL
+    )
+    LEFT JOIN postal_addresses AS postal ON postal.subject = account.subject
+    WHERE account.subject = ANY (:subjects) AND account.closed_at IS NULL AND account.disabled_at IS NULL
+    ORDER BY account.subject, known.kind
+    """,
+)
+
+
+def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
+    """Return what the platform knows about the person for whom the call is made, so that forms do not have to ask for
+    it. Return None for machine clients, which have no account.
+
+    The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
+    (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
+    `language` is the one that the person chose last. For a company, these are the facts of the member who acts (none
+    at a counter), and `company` has its own.
+
+    The access log gets no entry here. The service `cases` decides which of these facts a form may show, and records it.
+    """
+    return list_known_facts(tx, [tx.actor])[0]
+
+
+def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str, Any] | None]:
+    """Return what `get_known_facts` returns, for several callers at once. This needs only one statement in the
+    database, and one more for each company."""
+    subjects = [actor.hand if actor.is_company and actor.speaks_for_applicant else actor.subject for actor in actors]
+    absent = [actor.subject for actor in actors if actor.is_absent]
+    rows = _FIND.execute(tx.session, {"subjects": subjects, "absent": absent, "documents": list(DOCUMENTS)}).all()
+    known = {subject: _facts(tx, list(found)) for subject, found in groupby(rows, attrgetter("subject"))}
+    return [_with_company(tx, actor, known.get(subject)) for actor, subject in zip(actors, subjects, strict=True)]
+
+
+def _with_company(tx: Transaction, actor: Actor, facts: dict[str, Any] | None) -> dict[str, Any] | None:
+    if facts is None or not actor.is_company:
+        return facts
+    # at a counter these are of the company's account, and must not pass for a person's
+    personal = facts if actor.speaks_for_applicant else facts | {"name": "", "postal_address": None}
+    return personal | {"company": companies.get_facts(tx.session, actor.subject)}
+
+
+def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:
+    known = {row.kind: decrypt_row(tx.keys.vault, row) for row in rows if row.kind is not None}
+    documents = [[kind, known[kind]] for kind in DOCUMENTS if known.get(kind)]
+    account = rows[0]
+    return {
+        "name": account.name,
+        "is_name_confirmed": bool(documents),
+        "language": account.locale,
+        "documents": documents,
+        "phone": known.get(PHONE),
+        "email": known.get(EMAIL),
+        "postal_address": decrypt_address(tx.keys.cipher(POSTAL_ADDRESSES), account.subject, account.postal_address),
+    }

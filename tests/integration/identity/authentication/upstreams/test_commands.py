@@ -1,0 +1,117 @@
+"""What operators do with an external login: change it, read it, and remove it."""
+
+from __future__ import annotations
+
+import json
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from chassis.observability import dependency_health
+from cli.doctor import external_logins
+from cli.doctor.dependency_reports import DependencyReport
+from services.identity.authentication.upstreams import commands, store
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from services.identity.core.accounts.roles import Post
+from tests.support.fakes.staff_oidc_provider import command, provider
+from tests.support.identity.external_login_settings import RELEASED
+from tests.support.identity.offices import OFFICER, office
+
+__all__ = ("command", "office", "provider")
+
+
+def shown(command: Any, name: str) -> dict[str, Any]:
+    return dict(json.loads(command("upstream", "show", name)[1]))
+
+
+def test_a_new_secret_changes_nothing_else(provider, command):
+    before = shown(command, provider.name)
+    code, output, errors = command("upstream", "add", provider.name, "--set", "client_secret=n3w")
+    assert (code, json.loads(output)["changed"]) == (0, ["client_secret: *** -> ***"]), errors
+    assert shown(command, provider.name) == before
+    assert (before["settings"]["groups_claim"], before["settings"]["client_secret"]) == ("groups", "***")
+    with provider.driver.database.transaction() as session:
+        row = store.get(session, provider.name)
+    stored = commands.decrypt_options(provider.driver.keys.cipher("upstreams"), KINDS["openid"], row)
+    assert stored.client_secret.get_secret_value() == "n3w"
+
+
+def test_a_setting_can_be_cleared_and_a_label_changed(provider, command):
+    output = command("upstream", "add", provider.name, "--unset", "groups_claim", "--label", "en=City")[1]
+    assert json.loads(output)["changed"] == ["label en: the province -> City", "groups_claim: groups -> (none)"]
+    assert shown(command, provider.name)["label"]["zh-Hans"] == "省网账号"
+
+
+def test_the_kind_need_not_be_repeated(office, command):
+    assert json.loads(command("upstream", "add", office.name, "--set", "agent_id=7")[1])["changed"] == [
+        "agent_id: 1000002 -> 7"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (("--unset", "colour"), "colour is unknown"),
+        (("--unset", "client_id"), "client_id: this is missing"),
+        (("--unset", "scope", "--set", "scope=openid"), "cannot be used with the rest"),
+        (("--kind", "wecom"), "the name of another login"),
+        (("--set", "client_secret=n3w"), "It said “invalid_client: *** is wrong”. Compare our id and secret"),
+    ],
+    ids=str,
+)
+def test_invalid_change_is_reported_and_not_saved(provider, command, arguments, message):
+    provider.errors["/token"] = (401, {"error": "invalid_client", "error_description": "n3w is wrong"})
+    before = shown(command, provider.name)
+    code, _, errors = command("upstream", "add", provider.name, "--label", "en=City", *arguments)
+    assert (code, shown(command, provider.name)) == (2, before)
+    assert message in errors
+
+
+def test_trailing_slash_mismatch_reports_the_providers_issuer(provider, command):
+    labels = [part for tag in ("zh-Hans", "zh-Hant", "en") for part in ("--label", f"{tag}=x")]
+    errors = command("upstream", "add", "slash", "--issuer", f"{provider.url}/", "--set", "client_id=x", *labels)[2]
+    assert f"It said “issuer: {provider.url}”" in errors
+    assert command("upstream", "show", "slash")[::2] == (2, "onehall: there is no such upstream: slash\n")
+
+
+def test_the_previous_release_finds_only_settings_that_it_knows(provider, command):
+    command("upstream", "add", provider.name, "--set", "acr_values=2", "--set", "are_addresses_checked=false")
+    settings = shown(command, provider.name)["settings"]
+    assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", False)
+    with provider.driver.database.transaction() as session:
+        encrypted = store.get(session, provider.name).options
+    decrypted = provider.driver.keys.cipher("upstreams").decrypt(encrypted, provider.name.encode())
+    assert set(json.loads(decrypted)) == set(RELEASED["openid"].split())
+
+
+@pytest.mark.no_retry
+@pytest.mark.parametrize(("flags", "verb", "post"), [((), "loses", Post()), (("--keep-roles",), "keeps", OFFICER)])
+def test_removing_a_login_revokes_its_roles(provider, command, flags, verb, post):
+    person, clerk = provider.employ(), provider.employ("9", account=provider.driver.register(roles=("clerk",)))
+    output = command("upstream", "remove", provider.name, "--yes", *flags)[1]
+    assert output.splitlines()[:-1] == [f"{person.account.username} (Test Person): {verb} officer"]
+    assert (provider.post(person.account), provider.is_open(person.session)) == (post, bool(flags))
+    assert provider.post(clerk.account).roles == ("clerk",)
+
+
+def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch):
+    monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
+    parts = (
+        dependency_health.upstream(provider.name),
+        dependency_health.office(provider.name),
+        dependency_health.BROKER,
+    )
+
+    def reported(**later: float) -> set[str]:
+        at = provider.driver.now + timedelta(**later)
+        return set(
+            external_logins.read().without_removed(
+                {part: [DependencyReport("logout-identity", "away", at, at)] for part in parts}
+            )
+        )
+
+    assert reported(seconds=1) == set(parts)
+    assert reported(seconds=-1) == {dependency_health.BROKER}, "that was another login with this name"
+    command("upstream", "remove", provider.name, "--yes")
+    assert reported(seconds=1) == {dependency_health.BROKER}

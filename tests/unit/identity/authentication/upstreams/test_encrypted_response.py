@@ -1,0 +1,45 @@
+"""During an upgrade, replicas of both releases read each other's responses of external logins."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import fields
+from datetime import UTC, datetime
+
+from services.identity.authentication.upstreams.base import Person
+from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse, pack, unpack
+
+NOW = datetime(2027, 1, 4, tzinfo=UTC)
+RELEASED = {
+    "upstream": "city",
+    "person": {
+        "subject": "p-1",
+        "name": "王小明",
+        "document": None,
+        "has_shown_face": False,
+        "phone": None,
+        "email": None,
+        "signed_in_at": None,
+        "has_two_factors": False,
+        "groups": ["2"],
+        "session": "id-token",
+        "renewal": None,
+    },
+    "answered_at": NOW.isoformat(),
+    "begun_at": None,
+    "id": "1",
+}
+"""A response as release 0.4 writes it."""
+
+
+def test_response_of_the_previous_release_is_read() -> None:
+    person = Person("p-1", "王小明", groups=("2",), session="id-token")
+    assert unpack(json.dumps(RELEASED).encode()) == UpstreamResponse("city", person, NOW, id="1")
+
+
+def test_response_round_trips_and_has_only_keys_that_the_previous_release_accepts() -> None:
+    flags = {each.name: not each.default for each in fields(Person) if isinstance(each.default, bool)}
+    response = UpstreamResponse("city", Person("p-1", session="id-token", **flags), NOW)
+    packed = json.loads(pack(response))
+    assert (packed.keys(), packed["person"].keys()) == (RELEASED.keys(), RELEASED["person"].keys())
+    assert unpack(pack(response)) == response

@@ -1,0 +1,32 @@
+"""The settings of external logins are stored so that release 0.4 can still open them."""
+
+from __future__ import annotations
+
+import asyncio
+
+import httpx2
+import pytest
+from pydantic import SecretStr
+
+from services.identity.authentication.upstreams.base import SignIn
+from services.identity.authentication.upstreams.providers.registry import KINDS
+from tests.support.identity.external_login_settings import RELEASED
+from tests.support.identity.zheliban import NOW
+
+
+@pytest.mark.parametrize("kind", RELEASED)
+def test_a_new_setting_is_declared_as_added_and_is_no_secret(kind):
+    options = KINDS[kind].options
+    assert set(options.model_fields) - options.added_fields() == set(RELEASED[kind].split())
+    assert not [name for name in options.added_fields() if SecretStr.__name__ in str(options.model_fields[name])]
+
+
+@pytest.mark.parametrize(("is_checked", "phone"), [(True, "13812345678"), (False, None)])
+@pytest.mark.parametrize("kind", ["zheliban", "zheliban-servicecode"])
+def test_every_kind_that_sends_a_phone_number_can_be_distrusted(kind, is_checked, phone):
+    newer = {"success": True, "data": {"accessToken": "t", "personInfo": {"userId": "1", "phone": "13812345678"}}}
+    older = {"result": "0", "token": "t", "userid": "1", "mobile": "13812345678"}
+    http = httpx2.AsyncClient(transport=httpx2.MockTransport(lambda _: httpx2.Response(200, json=newer | older)))
+    required = {name: "x" for name, field in KINDS[kind].options.model_fields.items() if field.is_required()}
+    upstream = KINDS[kind].open(KINDS[kind].options(**required, are_addresses_checked=is_checked), http, lambda: NOW)
+    assert asyncio.run(upstream.person_of(SignIn("", "", "", ""), {"ticketId": "t", "ticket": "t"})).phone == phone
