@@ -185,7 +185,7 @@ services:
       postgres: { condition: service_healthy }
     restart: on-failure:3
 
-  # Gives the broker the accounts of contracts/broker_accounts.py with these passwords. This runs at each start, so new
+  # Gives the broker the accounts of onehall/contracts/broker_accounts.py with these passwords. This runs at each start, so new
   # accounts and passwords are added
   broker-accounts:
     <<: *process

@@ -20,7 +20,8 @@ sys.modules["gateway"] = types.ModuleType("gateway")
 sys.modules["gateway"].__path__ = ["gateway"]
 runpy.run_module(sys.argv[1], run_name="__main__")
 """
-record_commit = runpy.run_path(str(HERE / "contracts" / "release.py"))["record_commit"]
+record_commit = runpy.run_path(str(HERE / "onehall/contracts/release.py"))["record_commit"]
+write_alias_stubs = runpy.run_path(str(HERE / "deploy/departments/alias_stubs.py"))["write_alias_stubs"]
 
 
 def names(file: str) -> set[str]:
@@ -35,7 +36,7 @@ def locked(file: str) -> list[str]:
 
 
 class BuildWithGeneratedFiles(build_py):
-    """Adds styles, fonts and the commit. A checkout has them by itself, so an editable install leaves them out."""
+    """Adds styles, fonts, the commit and type stubs. An editable install needs none of them from here."""
 
     def run(self) -> None:
         if not self.editable_mode:
@@ -44,6 +45,7 @@ class BuildWithGeneratedFiles(build_py):
         super().run()
         if not self.editable_mode:
             record_commit(Path(self.build_lib))
+            write_alias_stubs(Path(self.build_lib))
 
 
 class SourcesWithCommit(sdist):

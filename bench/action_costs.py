@@ -15,7 +15,7 @@ import psycopg2
 from bench import citizen_pages
 from bench.filing_cost import cpu_by_process, file_and_wait
 from cli.demo.stories import ITEM
-from contracts import topology
+from onehall.contracts import topology
 from onehall.local.platform import Platform
 
 WARM_UP, FILINGS, PAGES, SIGN_INS = 100, 400, 150, 40

@@ -19,9 +19,9 @@ import psycopg2
 
 from bench.relay_throughput import is_live
 from bench.support.subprocesses import logged
-from contracts import topology
-from contracts.envelope import CONTENT_TYPE, Envelope
-from contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
+from onehall.contracts import topology
+from onehall.contracts.envelope import CONTENT_TYPE, Envelope
+from onehall.contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
 from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW, wait_until
 

@@ -20,7 +20,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.migrate import migrate
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.rating.encounters import case_rating_commands

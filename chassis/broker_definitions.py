@@ -19,7 +19,7 @@ from typing import Any
 import httpx2
 
 from chassis.messaging import management_api
-from contracts.broker_accounts import Account, accounts
+from onehall.contracts.broker_accounts import Account, accounts
 
 _MANAGEMENT = "ONEHALL_BROKER_MANAGEMENT_URL"
 _VHOST = "ONEHALL_BROKER_VHOST"

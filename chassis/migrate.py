@@ -16,7 +16,7 @@ from psycopg2.errors import UndefinedTable
 from chassis.config.settings import database_url
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
-from contracts import release, topology
+from onehall.contracts import release, topology
 
 if TYPE_CHECKING:
     from alembic.config import Config

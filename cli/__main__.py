@@ -12,9 +12,9 @@ import click
 from chassis.runtime.run import ignore_import_warnings
 from chassis.util.startup_tuning import fast_imports
 from cli.common.outage_messages import is_of_another_release, unavailable
-from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
-from contracts.installed import require_one_package
-from contracts.release import describe
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
+from onehall.contracts.installed import require_one_package
+from onehall.contracts.release import describe
 
 FAILED = 2
 LOCAL = "onehall.local.__main__"

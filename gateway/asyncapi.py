@@ -10,8 +10,8 @@ from fastapi import APIRouter
 from starlette.requests import Request
 from starlette.responses import JSONResponse
 
-from contracts import asyncapi
-from contracts.release import VERSION
+from onehall.contracts import asyncapi
+from onehall.contracts.release import VERSION
 
 router = APIRouter(include_in_schema=False)
 

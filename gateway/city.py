@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING, Final
 
 from chassis.domain import shared_option_lists
 from chassis.util.poll_intervals import scaled
-from contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
-from contracts.errors import ServiceUnavailable
-from contracts.regions import is_within, significant
 from gateway.rpc_methods import cases
+from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.regions import is_within, significant
 
 if TYPE_CHECKING:
     from gateway.rpc.calls import Calls

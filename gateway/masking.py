@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.questions import kind_of
+from onehall.contracts.questions import kind_of
 
 _SHOWN = ((12, 4, 4), (10, 3, 4), (8, 1, 3))
 """How many characters of a number are shown. Each row has the minimum length of the number, and then how many

@@ -14,12 +14,12 @@ from typing import Any
 from fastapi import Request
 from starlette.responses import Response
 
-from contracts import errors
-from contracts.errors import Fault, InvalidInput, ServiceError
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
 from gateway.files.errors import FileMissing
 from gateway.i18n import CATALOGUES, Catalogue, preferred
 from gateway.rpc.calls import InternalError
+from onehall.contracts import errors
+from onehall.contracts.errors import Fault, InvalidInput, ServiceError
 
 RETRY_AFTER = "5"
 

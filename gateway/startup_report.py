@@ -7,13 +7,13 @@ import asyncio
 
 from chassis.config.settings_fingerprints import fingerprints
 from chassis.observability import statusz
-from contracts.actors import SYSTEM
-from contracts.errors import ServiceError
-from contracts.release import commit
 from gateway.rpc import Rpc
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity
 from gateway.settings import GatewaySettings
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ServiceError
+from onehall.contracts.release import commit
 
 KEY = "ONEHALL_RPC_SECRET"
 FIRST_PAUSE, MAX_PAUSE = 1.0, 30.0

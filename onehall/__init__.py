@@ -1,5 +1,5 @@
 """The public client library: the classes that a department's system needs to receive events, call the API and give
-evidence. They come from the packages `contracts` and `departments`, and can all be imported from here.
+evidence. They come from its subpackages `contracts` and `departments`, and can all be imported from here.
 
 A module is imported lazily, when one of its names is used. The fake servers of the local platform are in this package,
 too, and need none of these modules.
@@ -11,9 +11,9 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from contracts.envelope import Envelope, UnreadableEvent
-    from contracts.events import *  # noqa: F403
-    from departments import (
+    from onehall.contracts.envelope import Envelope, UnreadableEvent
+    from onehall.contracts.events import *  # noqa: F403
+    from onehall.departments import (
         AccessRefused,
         Api,
         ApiUnreachable,
@@ -34,10 +34,16 @@ if TYPE_CHECKING:
         Subscriber,
         TryLater,
     )
-    from departments.answers import Answers
-    from departments.errors import AnswerNotSendable
+    from onehall.departments.answers import Answers
+    from onehall.departments.errors import AnswerNotSendable
 
-_HOMES = ("contracts.events", "contracts.envelope", "departments", "departments.errors", "departments.answers")
+_HOMES = (
+    "onehall.contracts.events",
+    "onehall.contracts.envelope",
+    "onehall.departments",
+    "onehall.departments.errors",
+    "onehall.departments.answers",
+)
 """The modules in which a name is searched, in this order. The last module needs the most other packages."""
 
 __all__ = [

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import services
 from chassis import migrate
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.console import wait_until
 from onehall.local.state import State

@@ -56,7 +56,11 @@ STAMPS = [
     Stamp(
         file="tests/contract/alerts.stamp",
         tests=("tests/contract/test_alerts.py",),
-        inputs=("deploy/prometheus/alerts.yml", "contracts/topology.py", "tests/support/factories/alert_metrics.py"),
+        inputs=(
+            "deploy/prometheus/alerts.yml",
+            "onehall/contracts/topology.py",
+            "tests/support/factories/alert_metrics.py",
+        ),
     ),
     Stamp(
         file="tests/released/migrations.stamp",

@@ -6,7 +6,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.service import Service
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 
 _ADD = text("INSERT INTO bench_effects (event_id) VALUES (:event_id)")
 

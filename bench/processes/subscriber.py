@@ -11,8 +11,8 @@ import sys
 from datetime import UTC, datetime
 
 from cli.demo.stories import SECRET
-from contracts.envelope import Envelope
-from departments import ClientCredentials, Subscriber
+from onehall.contracts.envelope import Envelope
+from onehall.departments import ClientCredentials, Subscriber
 
 DEPARTMENT = "civil-affairs"
 

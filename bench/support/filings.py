@@ -17,8 +17,8 @@ from bench.support.http_load import Request, send
 from bench.support.subprocesses import logged
 from cli.demo.oidc_client import Client, sign_in
 from cli.demo.stories import ITEM, PASSWORD
-from contracts.id_numbers import with_check_digit
-from contracts.topology import port
+from onehall.contracts.id_numbers import with_check_digit
+from onehall.contracts.topology import port
 from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW, wait_until
 

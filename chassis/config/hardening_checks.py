@@ -14,7 +14,7 @@ from contextlib import suppress
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from urllib.parse import SplitResult, unquote, urlsplit
 
-from contracts import topology
+from onehall.contracts import topology
 
 Environment = Mapping[str, str]
 

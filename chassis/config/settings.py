@@ -17,7 +17,7 @@ from chassis.config import demo_mode
 from chassis.crypto.encryption import derive
 from chassis.util import time_zones
 from chassis.util.state_folder import state_folder
-from contracts.encodings import decode
+from onehall.contracts.encodings import decode
 
 
 def _require_key(key: SecretStr) -> SecretStr:

@@ -28,7 +28,7 @@ from chassis.db.postgres import (
     is_read_only,
     is_unavailable,
 )
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 _POOL_SECONDS = 5
 _SESSION_SETTINGS = (

@@ -10,7 +10,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.release import release_of
+from onehall.contracts.release import release_of
 
 _LIST: Final = text("SELECT version FROM finished_releases")
 _ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON CONFLICT DO NOTHING")

@@ -16,7 +16,7 @@ from chassis.config.settings import database_url
 from chassis.config.settings_fingerprints import changed, fingerprints
 from chassis.db.postgres import connect
 from chassis.observability import statusz
-from contracts.release import commit
+from onehall.contracts.release import commit
 
 log = logging.getLogger(__name__)
 

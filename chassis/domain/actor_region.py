@@ -9,7 +9,7 @@ from typing import Final
 
 from chassis.domain.places import Places
 from chassis.runtime.service import ActorProvider, Service
-from contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.actors import WORK_SCOPE, Actor
 
 log = logging.getLogger(__name__)
 _COMPETENT: Final = ("officer", "supervisor")

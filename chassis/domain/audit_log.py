@@ -16,9 +16,9 @@ from typing import Final
 from chassis.db import cooldown_keys
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts import access
-from contracts.actors import OWN_CLIENTS, Actor
-from contracts.events import DataViewed
+from onehall.contracts import access
+from onehall.contracts.actors import OWN_CLIENTS, Actor
+from onehall.contracts.events import DataViewed
 
 DEDUPLICATION_WINDOW: Final = timedelta(minutes=10)
 """If somebody opens the same data again within this time, there is no second entry in the access log."""

@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TypedDict
 
-from contracts.city import Text
+from onehall.contracts.city import Text
 
 
 class CalendarDays(TypedDict):

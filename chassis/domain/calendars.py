@@ -26,8 +26,8 @@ from chassis.domain.opening_hours.schedule import SEARCHED_DAYS, is_holiday
 from chassis.domain.working_days import WEEKDAYS, Calendar
 from chassis.observability import metrics, statusz
 from chassis.util import clock, yaml_files
-from contracts import typed
-from contracts.city import Text
+from onehall.contracts import typed
+from onehall.contracts.city import Text
 
 MAINLAND: Final = "CN"
 

@@ -11,7 +11,7 @@ and days are ISO 8601 strings, and names map languages to texts.
 from collections.abc import Sequence
 from typing import Any, NotRequired, TypedDict
 
-from contracts.errors import Fault
+from onehall.contracts.errors import Fault
 
 
 class DueView(TypedDict):

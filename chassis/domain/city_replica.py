@@ -16,9 +16,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.domain.places import Places
-from contracts.city import City, Site
-from contracts.errors import ServiceUnavailable
-from contracts.events import CityAnnounced
+from onehall.contracts.city import City, Site
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.events import CityAnnounced
 
 log = logging.getLogger(__name__)
 

@@ -15,8 +15,8 @@ from chassis.runtime.extensions import ServiceDatabase
 from chassis.runtime.service import Service
 from chassis.runtime.timer import timer
 from chassis.util.poll_intervals import scaled
-from contracts.envelope import Envelope
-from contracts.events import CityAnnounced
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CityAnnounced
 
 log = logging.getLogger(__name__)
 

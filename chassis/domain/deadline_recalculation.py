@@ -23,7 +23,7 @@ from chassis.db.database import Database, Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import Calendars
 from chassis.domain.working_days import Calendar, add_days, count_days
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from contracts.city import EntryError
+from onehall.contracts.city import EntryError
 
 _LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 _USERS: Final = {

@@ -9,7 +9,7 @@ from typing import Any, Final, Self
 
 from chassis.domain.opening_hours import format_hours
 from chassis.util import clock
-from contracts import city
+from onehall.contracts import city
 
 
 @dataclass(frozen=True, slots=True)

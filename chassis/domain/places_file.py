@@ -12,7 +12,7 @@ from typing import Any, Final, cast
 from chassis.domain import service_referrals
 from chassis.domain.places import contact_of
 from chassis.util import yaml_files
-from contracts.city import Directory, office_code
+from onehall.contracts.city import Directory, office_code
 
 SHIPPED_FILE: Final = Path(__file__).parent / "places.yaml"
 PHONE: Final = re.compile(r"\+?[0-9][0-9 -]{2,30}")

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from chassis.domain.places import Contact, contact_of
 from chassis.util import yaml_files
-from contracts.city import Referral
+from onehall.contracts.city import Referral
 
 SHIPPED_FILE: Final = Path(__file__).parent / "elsewhere.yaml"
 PAGES: Final = ("message", "progress")

@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from functools import cache, cached_property
 
 from chassis.domain.builtin_option_lists import SHIPPED
-from contracts.city import ListEntry
+from onehall.contracts.city import ListEntry
 
 
 class ChoiceList:

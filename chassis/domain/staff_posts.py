@@ -17,9 +17,9 @@ from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.domain.places import Places
 from chassis.util import clock
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import StaffEvent, StaffLeft
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import StaffEvent, StaffLeft
 
 GIVE_BACK: Final = "give-work-back"
 """The name of the scheduled event that checks whether somebody may keep the work that is assigned to them."""

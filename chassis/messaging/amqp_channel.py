@@ -22,7 +22,7 @@ from amqp.serialization import PROPERTY_CLASSES, decode_properties_basic
 from kombu.message import Message
 from kombu.mixins import ConsumerMixin
 
-from contracts.topology import DAMAGED_SECONDS
+from onehall.contracts.topology import DAMAGED_SECONDS
 
 log = logging.getLogger(__name__)
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from pika.exceptions import ChannelClosedByBroker
 
-from contracts import topology
+from onehall.contracts import topology
 
 _ACCESS_REFUSED, _NOT_FOUND, _PRECONDITION_FAILED = 403, 404, 406
 

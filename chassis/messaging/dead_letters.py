@@ -21,10 +21,10 @@ from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
 
 from chassis.util import failpoints
-from contracts import topology
-from contracts.dead_letters import id_in, take
-from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope, UnreadableEvent
-from contracts.errors import ServiceUnavailable
+from onehall.contracts import topology
+from onehall.contracts.dead_letters import id_in, take
+from onehall.contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope, UnreadableEvent
+from onehall.contracts.errors import ServiceUnavailable
 
 _NOT_FOUND = 404
 _CONNECTION_ERRORS = (AMQPConnectionError, AMQPConnectorException)

@@ -16,7 +16,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 
 Handler = Callable[[Session, Envelope], None]
 

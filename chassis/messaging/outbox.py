@@ -11,9 +11,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.util import clock, request_context
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import Event
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import Event
 
 _INSERT = Prepared(
     "add_to_outbox",

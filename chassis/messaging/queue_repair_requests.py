@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.messaging import replays
-from contracts import topology
-from contracts.envelope import Envelope
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
 
 SEND: Final = "send"
 

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.messaging.event_history import LAST_POSITION
-from contracts import topology
+from onehall.contracts import topology
 
 _ADD = text(
     "INSERT INTO replays (queue, position, until, is_repeat, reason)"

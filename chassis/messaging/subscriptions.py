@@ -6,7 +6,7 @@ from __future__ import annotations
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts import topology
+from onehall.contracts import topology
 
 _ACTIVE = text(
     "SELECT owner, name, patterns FROM subscriptions WHERE removed_at IS NULL ORDER BY created_at, owner, name"

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import httpx2
 
-from contracts.certificates import certificates_in
+from onehall.contracts.certificates import certificates_in
 
 
 def authorities(*, trust_env: bool = True) -> ssl.SSLContext:

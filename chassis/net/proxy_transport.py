@@ -12,7 +12,7 @@ from typing import Generic, TypeVar
 
 import httpx2
 
-from contracts.proxies import proxy_for
+from onehall.contracts.proxies import proxy_for
 
 TransportT = TypeVar("TransportT")
 

@@ -13,7 +13,7 @@ from prometheus_client import Gauge
 
 from chassis.observability import statusz
 from chassis.util import request_context
-from contracts.release import VERSION, commit
+from onehall.contracts.release import VERSION, commit
 
 log = logging.getLogger(__name__)
 

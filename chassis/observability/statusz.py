@@ -14,7 +14,7 @@ from prometheus_client import Gauge
 from chassis.config import hardening_checks
 from chassis.observability import dependency_health, disk_space
 from chassis.util import clock
-from contracts.release import VERSION, commit
+from onehall.contracts.release import VERSION, commit
 
 PATH = "/statusz"
 CALENDAR_KNOWN_UNTIL = "calendar_known_until"

@@ -16,8 +16,8 @@ from pika import frame
 from pika.spec import PERSISTENT_DELIVERY_MODE, Basic, BasicProperties
 
 from chassis.relay.outbox_model import Row
-from contracts import topology
-from contracts.envelope import CONTENT_TYPE
+from onehall.contracts import topology
+from onehall.contracts.envelope import CONTENT_TYPE
 
 REPLAY_HEADER = "onehall-replay"
 OTHER_KEYS_HEADER = "BCC"

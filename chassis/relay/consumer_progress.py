@@ -28,7 +28,7 @@ from __future__ import annotations
 from collections import deque
 from dataclasses import dataclass
 
-from contracts import topology
+from onehall.contracts import topology
 
 POLL_SECONDS = 5
 QUIET_POLLS = 18

@@ -20,9 +20,9 @@ from chassis.messaging.dead_letters import MAX_READ
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.replay_store import DeadLetter, ReplayStore
 from chassis.util.poll_intervals import scaled
-from contracts import topology
-from contracts.dead_letters import take
-from contracts.envelope import Envelope, UnreadableEvent
+from onehall.contracts import topology
+from onehall.contracts.dead_letters import take
+from onehall.contracts.envelope import Envelope, UnreadableEvent
 
 log = logging.getLogger(__name__)
 

@@ -19,8 +19,8 @@ from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
 from chassis.messaging import dead_letters
 from chassis.messaging.dead_letters import DeadLetters
 from chassis.relay.replay_store import QueueRequest, ReplayStore
-from contracts import topology
-from contracts.dead_letters import DROP
+from onehall.contracts import topology
+from onehall.contracts.dead_letters import DROP
 
 log = logging.getLogger(__name__)
 

@@ -16,7 +16,7 @@ from datetime import datetime
 from typing import Any
 
 from chassis.messaging.event_history import LAST_POSITION
-from contracts import topology
+from onehall.contracts import topology
 
 _LAST = 2**63 - 1
 """A number that is higher than every position in the event history. It means that a filter has no end."""

@@ -25,7 +25,7 @@ from chassis.relay.replay_store import ReplayStore
 from chassis.relay.retention import Retention
 from chassis.relay.settings import RelaySettings
 from chassis.relay.store import OutboxListener, OutboxStore
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger("chassis.relay")
 

@@ -25,7 +25,7 @@ from chassis.relay.replayer import Replayer
 from chassis.relay.retention import Retention
 from chassis.relay.topology_repair import QueueMonitor
 from chassis.util.poll_intervals import scaled
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

@@ -25,7 +25,7 @@ from chassis.relay.publisher_confirms import Confirms
 from chassis.relay.replay_channel import ReplayChannel
 from chassis.relay.store import OutboxListener, OutboxStore
 from chassis.util import failpoints
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

@@ -17,7 +17,7 @@ from chassis.relay.publisher import Publisher
 from chassis.relay.replay_store import ReplayStore
 from chassis.relay.replayer import TIMEOUT_SECONDS
 from chassis.util import failpoints
-from contracts import topology
+from onehall.contracts import topology
 
 
 class Rebinder:

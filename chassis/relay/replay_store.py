@@ -14,8 +14,8 @@ from chassis.db.postgres import connect
 from chassis.relay.consumer_progress import Watermark
 from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FilterHistory
 from chassis.relay.outbox_model import Row
-from contracts import filters, topology
-from contracts.filters import ANY
+from onehall.contracts import filters, topology
+from onehall.contracts.filters import ANY
 
 SPAN = 20_000
 """How many positions of the event history one statement reads at most. Only a few of these events may be for the

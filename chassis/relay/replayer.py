@@ -24,7 +24,7 @@ from chassis.relay.publisher import Publisher
 from chassis.relay.replay_channel import QueueLost
 from chassis.relay.replay_store import Replay, ReplayStore
 from chassis.util import failpoints
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

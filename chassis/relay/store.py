@@ -14,7 +14,7 @@ from chassis.db.postgres import TCP_TIMEOUTS, connect, require_writable
 from chassis.messaging.event_history import LAST_POSITION
 from chassis.relay.filter_history import FilterHistory
 from chassis.relay.outbox_model import Row
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

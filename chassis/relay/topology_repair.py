@@ -28,7 +28,7 @@ from chassis.relay.queue_depths import Depths
 from chassis.relay.replay_store import QueueState, ReplayStore
 from chassis.relay.replayer import Replayer
 from chassis.util import clock
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

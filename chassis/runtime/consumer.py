@@ -32,9 +32,9 @@ from chassis.observability import dependency_health, metrics
 from chassis.runtime.extensions import HttpServer, ServiceDatabase
 from chassis.util import clock, failpoints
 from chassis.util.batching import Batcher
-from contracts import topology
-from contracts.envelope import CONTENT_TYPE, Envelope, UnreadableEvent
-from contracts.errors import ServiceUnavailable
+from onehall.contracts import topology
+from onehall.contracts.envelope import CONTENT_TYPE, Envelope, UnreadableEvent
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -25,7 +25,7 @@ from chassis.observability import dependency_health, http_server
 from chassis.util import clock
 from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -18,8 +18,8 @@ from chassis.messaging import inbox
 from chassis.observability import logs
 from chassis.runtime.consumer import EventConsumer
 from chassis.util import request_context
-from contracts.envelope import Envelope
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

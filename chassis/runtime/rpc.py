@@ -29,9 +29,9 @@ from chassis.observability.http_server import as_json
 from chassis.runtime.extensions import HttpServer
 from chassis.runtime.rpc_over_http import PATH, reply_to_caller, serve_calls
 from chassis.util import failpoints
-from contracts.broker_accounts import MESSAGE_BYTES, RPC_EXCHANGE
-from contracts.calls import is_repeatable
-from contracts.errors import ServiceError, ServiceUnavailable
+from onehall.contracts.broker_accounts import MESSAGE_BYTES, RPC_EXCHANGE
+from onehall.contracts.calls import is_repeatable
+from onehall.contracts.errors import ServiceError, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

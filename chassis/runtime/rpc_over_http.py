@@ -9,7 +9,7 @@ from typing import Any
 from chassis.crypto.encryption import derive
 from chassis.observability.http_server import Application, StartResponse, respond_json
 from chassis.util import clock
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 
 PATH = "/rpc/"
 _MAX_REQUEST_BYTES = 16_777_216
@@ -50,7 +50,7 @@ def reply_to_caller(result: Any, exc_info: Any) -> dict[str, Any]:
         "result": None,
         "error": {
             "exc_type": kind.__name__,
-            "exc_path": f"{kind.__module__}.{kind.__qualname__}",
+            "exc_path": error.path() if isinstance(error, ServiceError) else f"{kind.__module__}.{kind.__qualname__}",
             "exc_args": list(error.args) if isinstance(error, ServiceError) else [],
             "value": "",
         },

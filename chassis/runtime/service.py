@@ -23,11 +23,11 @@ from chassis.runtime.rpc import Rpc
 from chassis.runtime.timer import timer
 from chassis.util import request_context
 from chassis.util.poll_intervals import scaled
-from contracts import topology
-from contracts.actors import Actor
-from contracts.calls import is_read
-from contracts.envelope import Envelope
-from contracts.errors import ServiceError, ServiceUnavailable
+from onehall.contracts import topology
+from onehall.contracts.actors import Actor
+from onehall.contracts.calls import is_read
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import ServiceError, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -26,7 +26,7 @@ from chassis.runtime.extensions import ServiceDatabase
 from chassis.runtime.timer_wakeup import Waker
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 
 log = logging.getLogger(__name__)
 

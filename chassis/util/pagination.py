@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from typing import Any, TypeVar
 from uuid import UUID
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 
 DEFAULT_LIMIT = 20
 MAX_LIMIT = 100

@@ -7,7 +7,7 @@ import secrets
 import unicodedata
 from functools import cache
 
-from contracts import typed
+from onehall.contracts import typed
 
 # without letters and digits that people confuse with each other
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"

@@ -8,8 +8,8 @@ from typing import Any
 import yaml
 from yaml.composer import ComposerError
 
-from contracts import typed
-from contracts.encodings import decode
+from onehall.contracts import typed
+from onehall.contracts.encodings import decode
 
 _MERGE = "tag:yaml.org,2002:merge"
 

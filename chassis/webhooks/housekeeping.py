@@ -14,7 +14,7 @@ from chassis.db.postgres import connect, is_read_only
 from chassis.observability import metrics
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger(__name__)
 

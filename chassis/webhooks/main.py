@@ -24,7 +24,7 @@ from chassis.webhooks.sender import Sender
 from chassis.webhooks.settings import WebhookSettings
 from chassis.webhooks.ssrf_guard import Resolver
 from chassis.webhooks.store import WebhookStore
-from contracts import topology
+from onehall.contracts import topology
 
 log = logging.getLogger("chassis.webhooks")
 

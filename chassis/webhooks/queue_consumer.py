@@ -20,8 +20,8 @@ from chassis.observability import dependency_health
 from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
 from chassis.webhooks.store import Arrival
-from contracts.envelope import REPLAY_HEADER, Envelope, UnreadableEvent
-from contracts.topology import DAMAGED_SECONDS, is_suspicious
+from onehall.contracts.envelope import REPLAY_HEADER, Envelope, UnreadableEvent
+from onehall.contracts.topology import DAMAGED_SECONDS, is_suspicious
 
 PREFETCH = 200
 """How many events from one queue may wait to be acknowledged."""

@@ -22,8 +22,8 @@ from chassis.util import clock
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.retry_policy import RESOLVER_BUSY, Result
 from chassis.webhooks.ssrf_guard import AddressRefused, Endpoint, HostNotFound, Networks, Resolve, ResolverBusy
-from contracts.certificates import certificates_in
-from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER
+from onehall.contracts.certificates import certificates_in
+from onehall.contracts.envelope import CONTENT_TYPE, REPLAY_HEADER
 
 log = logging.getLogger(__name__)
 

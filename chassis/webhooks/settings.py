@@ -9,7 +9,7 @@ from pydantic import AfterValidator, Field, FilePath, field_validator
 
 from chassis.config.settings import EncryptionKey, ProcessSettings, Settings
 from chassis.webhooks.ssrf_guard import Networks, parse_networks
-from contracts.certificates import certificates_in
+from onehall.contracts.certificates import certificates_in
 
 
 def _require_certificates(file: Path) -> Path:

@@ -17,7 +17,7 @@ from psycopg2.extras import execute_values
 from chassis.db.postgres import connect
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import CircuitBreaker, Result
-from contracts import topology
+from onehall.contracts import topology
 
 # one leader for each database. The number only has to differ from the other advisory locks there
 _LEADER_LOCK = 0x3EB0

@@ -5,7 +5,7 @@ from __future__ import annotations
 import click
 
 from cli.common.identity_context import identity_call, user_name_of
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.people.persons.operator_merge import merge_accounts, require_mergeable
 
 _REASONS = {

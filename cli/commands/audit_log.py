@@ -12,7 +12,7 @@ import click
 from cli.common import existence_checks
 from cli.common.identity_context import cipher, identity_call
 from cli.common.settings_and_databases import identity_database
-from contracts import access
+from onehall.contracts import access
 from services.identity.core.audit_log import cli_listing, hash_chain
 from services.identity.core.audit_log.domain import Cut, Link
 

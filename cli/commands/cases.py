@@ -23,8 +23,8 @@ from cli.commands.legacy_import import take_over
 from cli.common import parallel_checks, process_status
 from cli.common.output import Line, State, parse_time, print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database
-from contracts import topology, typed
-from contracts.errors import NotFound
+from onehall.contracts import topology, typed
+from onehall.contracts.errors import NotFound
 from services.notify import delivery_tracking
 from services.notify.delivery_tracking import Filters
 

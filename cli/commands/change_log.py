@@ -17,8 +17,8 @@ from chassis.db import change_log as change_log_store
 from cli.common import parallel_checks
 from cli.common.output import Line, State, print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database, database_of, identity_database
-from contracts import topology
-from contracts.errors import ServiceUnavailable
+from onehall.contracts import topology
+from onehall.contracts.errors import ServiceUnavailable
 
 _SPANS = {"m": "minutes", "h": "hours", "d": "days"}
 

@@ -13,13 +13,13 @@ from cli.common.i18n import current_language
 from cli.common.identity_context import identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import identity_database
-from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
-from contracts.errors import TextChanged
-from contracts.responses.staff_import import StaffImportResult, StaffRow
 from gateway.city_workbook import importer, sandbox_tasks
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of
 from gateway.i18n import CATALOGUES, Catalogue
+from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
+from onehall.contracts.errors import TextChanged
+from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow
 from services.cases.city import commands, queries
 from services.identity.people.staff import bulk_import
 from services.identity.people.staff import queries as staff_queries

@@ -14,7 +14,7 @@ import click
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
-from contracts.actors import CHANNELS
+from onehall.contracts.actors import CHANNELS
 from services.identity import commands
 from services.identity.core import encryption
 from services.identity.core.clients.domain import (

@@ -19,9 +19,9 @@ from chassis.messaging.inbox import PredecessorMissing
 from cli.commands import queues, replays
 from cli.common import existence_checks
 from cli.common.settings_and_databases import broker_uri
-from contracts import topology, typed
-from contracts.errors import NotFound
-from contracts.events import EVENTS
+from onehall.contracts import topology, typed
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import EVENTS
 
 _TYPES = frozenset(event.type for event in EVENTS)
 _TIME = click.DateTime(["%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S"])

@@ -12,7 +12,7 @@ import click
 from cli.commands.staff_role_mapping import staff
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.key_value_options import pairs
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors import sign_in_methods
 from services.identity.authentication.upstreams import commands, store, trial_sign_in
 from services.identity.authentication.upstreams.base import HasHealthCheck, Kind, NotSignedIn, Options

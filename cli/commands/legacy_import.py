@@ -25,9 +25,9 @@ from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
-from contracts.actors import SYSTEM
-from contracts.errors import InvalidInput
 from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import cache as catalogue_cache
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.encryption import ciphers_of

@@ -13,13 +13,13 @@ import click
 
 from chassis.config import settings
 from cli.commands.legacy_import_report import Report
-from contracts.errors import ActionNotAllowed, InvalidInput
-from contracts.files import MAX_SENT
 from gateway.files import type_detection
 from gateway.files.errors import FileRefused
 from gateway.files.settings import FileSettings
 from gateway.files.store import STORE_ERRORS, FileStore
 from gateway.files.upload_streaming import part_name
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.files import MAX_SENT
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain
 from services.cases.integrations.legacy_import import attachment_folders, attachments

@@ -14,7 +14,7 @@ from chassis.db.database import Database, Session
 from cli.common import existence_checks
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import identity_database
-from contracts import access, typed
+from onehall.contracts import access, typed
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR
 from services.identity.core.audit_log.commands import record_access

@@ -20,7 +20,7 @@ from cli.common.findings import Finding
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import State, format_time, parse_time, print_and_exit, with_json
 from cli.common.process_status import ProcessesNotFound, ProcessStatus
-from contracts import topology
+from onehall.contracts import topology
 
 LATE = timedelta(minutes=15)
 """If a queue's oldest event waits longer than this, something is wrong with its consumer. The alert SubscriberLagging

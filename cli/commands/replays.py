@@ -11,7 +11,7 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.messaging import replays, subscriptions
-from contracts import topology
+from onehall.contracts import topology
 
 BEGINNING = "beginning"
 _DIGITS = 18

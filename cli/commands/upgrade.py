@@ -11,7 +11,7 @@ from cli.common import process_status
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
 from cli.common.unfinished_upgrade import list_unfinished_services
-from contracts.release import VERSION
+from onehall.contracts.release import VERSION
 
 
 @click.group()

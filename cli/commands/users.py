@@ -17,8 +17,8 @@ from cli.common import existence_checks
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import identity_call, user_name_of
 from cli.common.settings_and_databases import identity_database, operator_settings
-from contracts.actors import STAFF_ROLES
-from contracts.encodings import decode
+from onehall.contracts.actors import STAFF_ROLES
+from onehall.contracts.encodings import decode
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.accounts.roles import Post

@@ -11,7 +11,7 @@ from chassis.config import settings
 from chassis.domain.place_settings import PlacesFile
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database, identity_database
-from contracts.city import City, Directory, InUse
+from onehall.contracts.city import City, Directory, InUse
 from services.cases.catalogue import cache
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory, store, translations

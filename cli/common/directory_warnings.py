@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from contracts.fuzzy_lookup import Spellings
+from onehall.contracts.fuzzy_lookup import Spellings
 
 log = logging.getLogger(__name__)
 

@@ -8,8 +8,8 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from cli.common.settings_and_databases import cases_database, identity_database
-from contracts import topology
-from contracts.errors import NotFound
+from onehall.contracts import topology
+from onehall.contracts.errors import NotFound
 from services.identity.core import store
 
 _HAS_CASE = text("SELECT EXISTS (SELECT FROM cases WHERE number = :subject)")

@@ -16,8 +16,8 @@ import chassis.crypto.encryption
 from chassis.db import change_log
 from chassis.db.database import Session
 from cli.common.settings_and_databases import identity_database, operator_settings
-from contracts.access import COMMAND_LINE
-from contracts.actors import Actor
+from onehall.contracts.access import COMMAND_LINE
+from onehall.contracts.actors import Actor
 from services.identity.core.encryption import Cipher, DecryptionError, InvalidEncryptionKey
 from services.identity.core.identifiers.vault import Vault
 from services.identity.core.key_derivation import Keys

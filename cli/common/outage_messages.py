@@ -7,7 +7,7 @@ import shutil
 
 from chassis.db.postgres import error_code_of
 from chassis.util.state_folder import state_folder
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 _WHY = {
     "read-only": "cannot be changed now (read-only), but people can read",

@@ -18,7 +18,7 @@ from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
 from chassis.util.state_folder import state_folder
 from cli.common import parallel_checks
-from contracts import topology
+from onehall.contracts import topology
 
 _TIMEOUT_SECONDS = 4.0
 _PORT = 8001

@@ -6,7 +6,7 @@ from chassis.db import feature_gates
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import database_of
-from contracts.release import GATED_SERVICES, VERSION
+from onehall.contracts.release import GATED_SERVICES, VERSION
 
 
 def find() -> list[Finding]:

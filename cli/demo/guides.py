@@ -9,7 +9,7 @@ from typing import Final
 from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.util import clock
-from contracts.release import VERSION
+from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source import publishing, templates

@@ -23,8 +23,8 @@ from sqlalchemy import text
 
 from chassis.domain.working_days import WEEKDAYS, add_days, start_of
 from chassis.messaging import event_history
-from contracts.actors import Actor
-from contracts.correction_reasons import UNREADABLE
+from onehall.contracts.actors import Actor
+from onehall.contracts.correction_reasons import UNREADABLE
 from services.cases.casework import case_actions
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store

@@ -29,10 +29,10 @@ from cli.common.identity_context import call_directly, explaining_key_errors, id
 from cli.common.settings_and_databases import cases_database, operator_settings
 from cli.demo import sample_messages
 from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
-from contracts.actors import SYSTEM, Actor
-from contracts.id_numbers import with_check_digit
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue import cache
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import aggregation

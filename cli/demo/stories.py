@@ -233,7 +233,7 @@ def _received_by_department(base: str, number: str) -> Iterator[dict[str, Any]]:
     """Run the department's own subscriber and yield the events of this case that it receives, until the last one has
     arrived. The subscriber signs in as the department's own client."""
     uri = os.environ["ONEHALL_SUBSCRIBER_AMQP_URI"]
-    command = [sys.executable, "-m", "departments", "--department", DEPARTMENT]
+    command = [sys.executable, "-m", "onehall.departments", "--department", DEPARTMENT]
     client = {"ISSUER": base, "CLIENT_ID": f"dept-{DEPARTMENT}", "CLIENT_SECRET": SECRET}
     # with an account in the URL, no token is used: the developer's own broker may have one account for all clients, and
     # may not accept tokens

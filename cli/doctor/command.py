@@ -39,7 +39,7 @@ from cli.doctor import (
     wrongly_issued_results,
 )
 from cli.doctor.dependency_reports import DependencyReport, current_failure
-from contracts import release, topology
+from onehall.contracts import release, topology
 
 SHORT_SECONDS = 3.0
 """How long the checks that read tables may take if a database is known to be locked or down."""

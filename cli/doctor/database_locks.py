@@ -16,7 +16,7 @@ from chassis.db.database import Database, Session
 from cli.common import next_steps, parallel_checks
 from cli.common.findings import Finding
 from cli.common.output import State
-from contracts import topology
+from onehall.contracts import topology
 
 LASTS_SECONDS = 1.0
 """A lock that is still there after this time counts as a problem. Our own transactions are shorter."""

@@ -18,7 +18,7 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.doctor import impact
 from cli.doctor.dependency_reports import DependencyReport, current_failure
-from contracts import topology
+from onehall.contracts import topology
 
 READABLE_ERRORS = (ERROR_CODES[READ_ONLY], ERROR_CODES[FULL])
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from chassis.observability import dependency_health
 from cli.common.process_status import ProcessStatus
-from contracts import topology
+from onehall.contracts import topology
 
 RECOVERY_MARGIN = timedelta(minutes=1)
 """A dependency that has failed counts as working again only if a process has used it successfully at least this long

@@ -20,7 +20,7 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.process_status import ProcessesNotFound, ProcessStatus
 from cli.doctor import network_policies
-from contracts import topology
+from onehall.contracts import topology
 
 _THIS = "onehall"
 _SECONDS = 4.0

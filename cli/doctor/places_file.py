@@ -12,7 +12,7 @@ from chassis.db.database import Database, Session
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 # this command may have other settings than the services. An unset one has the fingerprint of the empty value
 _HAS_FILE: Final = text(

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from cli.offline.fetch_helpers import Bundle, NotFetched, run
-from contracts.release import UNKNOWN, commit
+from onehall.contracts.release import UNKNOWN, commit
 
 FILES = (
     *("docker-compose.yml", ".env.example", "deploy/compose", "deploy/prometheus", "deploy/grafana"),

@@ -18,7 +18,7 @@ import click
 
 from chassis.util.yaml_files import read, read_shipped
 from cli.sizing import machines
-from contracts import topology
+from onehall.contracts import topology
 
 COSTS = Path(__file__).with_name("costs.yaml")
 

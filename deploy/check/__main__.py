@@ -30,7 +30,7 @@ CHECKS: dict[str, Check] = {
     "docs/operate/install/settings.md": settings_table.find_errors,
     "docs/operate/install/planning.md": network_table.find_errors,
     "docs/staff/README.md": staff_guide.find_errors,
-    "departments/api.py": department_operations.find_errors,
+    "onehall/departments/api.py": department_operations.find_errors,
 }
 
 

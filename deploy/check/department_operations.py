@@ -1,4 +1,5 @@
-"""`python -m deploy.check.department_operations` generates `departments/api.py`, the API client for departments.
+"""`python -m deploy.check.department_operations` generates `onehall/departments/api.py`, the API client for
+departments.
 
 The generated module has a method for each operation, and a type for each JSON object that is sent or received. Both are
 made from the OpenAPI description (`/api/openapi.json`).
@@ -23,7 +24,7 @@ from gateway.api.schemas import MAX_LIMIT
 from gateway.app import ROUTE_INDEX
 from gateway.settings import GatewaySettings
 
-MODULE: Final = Path("departments", "api.py")
+MODULE: Final = Path("onehall", "departments", "api.py")
 COMMAND: Final = "python -m deploy.check.department_operations"
 
 TAGS: Final = frozenset({"subscriptions", "webhooks"})
@@ -77,7 +78,7 @@ from typing import Any, Literal, NotRequired, TypedDict
 from urllib.parse import quote
 from uuid import uuid4
 
-from departments.calling import Caller
+from onehall.departments.calling import Caller
 '''
 
 _CLASS: Final = '''

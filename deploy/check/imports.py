@@ -17,7 +17,7 @@ PRODUCTION: Final = ("requirements.in",)
 LOCAL: Final = (*PRODUCTION, "requirements-local.in")
 DEVELOPMENT: Final = (*LOCAL, "requirements-dev.in")
 PARTS: Final = {
-    PRODUCTION: ("contracts", "chassis", "services", "gateway", "departments", "cli"),
+    PRODUCTION: ("onehall/contracts", "onehall/departments", "chassis", "services", "gateway", "cli"),
     LOCAL: ("onehall",),
     DEVELOPMENT: ("deploy", "bench", "tests"),
 }
@@ -26,7 +26,7 @@ _GENERATED: Final = ("one_hall_client",)
 
 
 def deptry(folders: Sequence[str], requirements: Sequence[str]) -> int:
-    ours = (*(folder for part in PARTS.values() for folder in part), *_GENERATED)
+    ours = (*(Path(folder).parts[0] for part in PARTS.values() for folder in part), *_GENERATED)
     command = [
         *(str(Path(sys.executable).with_name("deptry")), *folders, "--no-ansi"),
         # with pyproject.toml, it would look for the requirements there

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 
-from contracts.topology import processes
 from deploy.check.network_connections import Connection
+from onehall.contracts.topology import processes
 
 
 def draw(connections: Iterable[Connection]) -> str:

@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
-from contracts.topology import SERVICES, processes
 from deploy.check.network_connections import connections
 from deploy.check.network_diagram import draw
+from onehall.contracts.topology import SERVICES, processes
 
 ROOT: Final = Path(__file__).resolve().parents[2]
 PAGE: Final = Path("docs/operate/install/planning.md")

@@ -22,7 +22,7 @@ from pydantic_settings import BaseSettings
 from chassis.config.settings import ProcessSettings, Settings
 from chassis.webhooks.settings import WebhookSettings
 from cli.common.settings_and_databases import OperatorSettings
-from contracts.topology import SERVICES, Process, processes
+from onehall.contracts.topology import SERVICES, Process, processes
 from services.cases.documents.registries.settings import RegistrySettings
 
 PAGE = Path("docs/operate/install/settings.md")

@@ -15,18 +15,19 @@ from setuptools.build_meta import *  # noqa: F403 (the functions that a build ca
 HERE = Path(__file__).resolve().parent
 REPOSITORY = HERE.parent.parent
 PACKAGES = HERE / "packages"
+FILES = ("onehall/__init__.py", "onehall/import_aliases.py", "onehall/py.typed", "contracts.py", "departments.py")
 
 
 def copy_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
-    for name in ("contracts", "departments"):
+    # not all of `onehall`, because the local platform in it needs all services
+    for name in ("onehall/contracts", "onehall/departments"):
         shutil.copytree(REPOSITORY / name, PACKAGES / name, ignore=shutil.ignore_patterns("__pycache__"))
-    runpy.run_path(str(REPOSITORY / "contracts" / "release.py"))["record_commit"](PACKAGES)
-    (PACKAGES / "onehall").mkdir()
-    for name in ("__init__.py", "py.typed"):
-        # copy only these files, because the local platform in the same package needs all services
-        shutil.copy(REPOSITORY / "onehall" / name, PACKAGES / "onehall" / name)
+    for name in FILES:
+        shutil.copy(REPOSITORY / name, PACKAGES / name)
+    runpy.run_path(str(REPOSITORY / "onehall/contracts/release.py"))["record_commit"](PACKAGES)
+    runpy.run_path(str(HERE / "alias_stubs.py"))["write_alias_stubs"](PACKAGES)
 
 
-if (REPOSITORY / "contracts").is_dir():
+if (REPOSITORY / "onehall/contracts").is_dir():
     copy_packages()

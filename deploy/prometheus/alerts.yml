@@ -8,7 +8,7 @@
 groups:
   - name: known
     rules:
-      # Every process of contracts/topology.py. We list them, because Kubernetes forgets a missing pod together with its
+      # Every process of onehall/contracts/topology.py. We list them, because Kubernetes forgets a missing pod together with its
       # `up`
       - { record: "onehall:expected", expr: vector(1), labels: { process: relay-identity, source: identity } }
       - { record: "onehall:expected", expr: vector(1), labels: { process: relay-cases, source: cases } }

@@ -1,5 +1,5 @@
 # Prints the proxy through which a URL is reached, or nothing: awk -f proxy.awk URL
-# The rules are those of contracts/proxies.py, except for networks of IPv6. Alertmanager's image has no Python.
+# The rules are those of onehall/contracts/proxies.py, except for networks of IPv6. Alertmanager's image has no Python.
 
 function setting(name) { return ENVIRON[name] != "" ? ENVIRON[name] : ENVIRON[toupper(name)] }
 

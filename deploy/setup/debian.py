@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from chassis.util import libheif
-from contracts.topology import SERVICES
 from deploy.setup.environment import FOLDER
 from deploy.setup.steps import Steps
+from onehall.contracts.topology import SERVICES
 from onehall.local.broker_binaries import BrokerMissing, find_program
 from onehall.local.postgres_binaries import find_programs, version_of_data
 

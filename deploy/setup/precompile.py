@@ -11,7 +11,7 @@ import importlib
 import warnings
 from contextlib import suppress
 
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 
 MODULES = (
     "onehall.local.__main__",

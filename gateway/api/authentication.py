@@ -14,9 +14,6 @@ from fastapi.security import (
 )
 from fastapi.security.http import HTTPBase
 
-from contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
-from contracts.errors import SessionEnded
-from contracts.evidence import ANSWER_SCOPE
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
 from gateway.catalogue_cache import Items
 from gateway.files.service import Files
@@ -25,6 +22,9 @@ from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import identity
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics
+from onehall.contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
+from onehall.contracts.errors import SessionEnded
+from onehall.contracts.evidence import ANSWER_SCOPE
 
 SCOPES = {
     "cases": "File and follow cases, rate them, read the inbox",

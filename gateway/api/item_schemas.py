@@ -6,8 +6,8 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from contracts.actors import CHANNELS
 from gateway.api.schemas import LanguageText
+from onehall.contracts.actors import CHANNELS
 
 
 class NamedItem(BaseModel):

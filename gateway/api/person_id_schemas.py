@@ -6,9 +6,9 @@ from typing import Annotated
 
 from pydantic import Field
 
-from contracts import identity_documents
-from contracts.errors import Fault, InvalidInput
 from gateway.api.schemas import Body, Text
+from onehall.contracts import identity_documents
+from onehall.contracts.errors import Fault, InvalidInput
 
 
 class IdentityDocument(Body):

@@ -23,8 +23,8 @@ from pydantic.config import JsonDict
 from pydantic_core import PydanticCustomError
 from typing_extensions import TypeAliasType
 
-from contracts import typed
 from gateway.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
+from onehall.contracts import typed
 
 MAX_LIMIT = 100
 _MAX_NESTING = 100

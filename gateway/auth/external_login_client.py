@@ -13,10 +13,10 @@ from functools import cached_property
 from typing import Any
 
 from chassis.runtime.rpc_over_http import secret_of
-from contracts.errors import NotFound, ServiceUnavailable
 from gateway.rpc.calls import Call, InternalError, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
+from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

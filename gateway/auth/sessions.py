@@ -29,13 +29,13 @@ from fastapi import Request
 from starlette.responses import Response
 
 from chassis.crypto.encryption import cipher_of
-from contracts.actors import Actor
-from contracts.errors import NotFound, SessionEnded
 from gateway.auth.tokens import TokenRefused, Tokens
 from gateway.cache import TimedCache
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import identity
 from gateway.settings import GatewaySettings
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, SessionEnded
 
 SESSION, WEB, SIGN_IN, LANGUAGE = "onehall_session", "onehall_web", "onehall_sign_in", "onehall_language"
 CHOSEN, CHOSEN_SECONDS = "onehall_chosen_language", 600

@@ -23,11 +23,11 @@ from joserfc.jwk import ECKey
 
 from chassis.crypto import dpop
 from chassis.util.clock import timestamp
-from contracts import actors
-from contracts.actors import CHANNELS, CHECKS, Actor, Mandate
-from contracts.errors import ServiceUnavailable, SessionEnded
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import identity
+from onehall.contracts import actors
+from onehall.contracts.actors import CHANNELS, CHECKS, Actor, Mandate
+from onehall.contracts.errors import ServiceUnavailable, SessionEnded
 
 AUDIENCE = "urn:onehall:api"
 ALGORITHM = "ES256"

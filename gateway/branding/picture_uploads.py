@@ -9,7 +9,6 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any, Final
 
-from contracts.files import JPEG, PNG
 from gateway.branding import logo_rendering
 from gateway.branding.current import Branding
 from gateway.files import sandbox_runner, type_detection
@@ -18,6 +17,7 @@ from gateway.files.sandbox_runner import Task
 from gateway.files.virus_scanner import Scanner
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases
+from onehall.contracts.files import JPEG, PNG
 
 _SHIPPED_ICON: Final = Path(__file__).parents[1] / "static" / "icons" / "app-512.png"
 MAX_UPLOAD_BYTES: Final = 10 * 2**20

@@ -14,8 +14,6 @@ from typing import Any, Final
 from starlette.responses import Response
 
 from chassis.util.poll_intervals import scaled
-from contracts.actors import Actor
-from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 from gateway.certificates import pdf, photos
 from gateway.certificates.template_context import answer_in_words, template_data
 from gateway.files.download_names import attachment, build_file_name
@@ -28,6 +26,8 @@ from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 
 HEADERS: Final = {
     "Content-Security-Policy": "default-src 'none'; sandbox",

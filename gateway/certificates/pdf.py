@@ -16,8 +16,8 @@ from typing import Any, Final
 
 import typst
 
-from contracts import typed
 from gateway.fonts import FONTS
+from onehall.contracts import typed
 
 _HERE = Path(__file__).parent
 _STANDARDS: Final = ["ua-1", "a-2a"]

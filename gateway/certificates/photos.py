@@ -5,9 +5,9 @@ from __future__ import annotations
 import base64
 from typing import Any, Final
 
-from contracts.files import JPEG, MEDIA_TYPES
 from gateway.files.images.certificate_photo import printable_jpeg
 from gateway.files.store import FileStore, translate_store_errors
+from onehall.contracts.files import JPEG, MEDIA_TYPES
 
 _FRAME: Final = 'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 35 45"'
 """Attributes of the photo's SVG, with its size in millimetres. This is the size of photos for identity cards (GA/T

@@ -10,9 +10,9 @@ from typing import Any, Final
 import segno
 
 from chassis.domain import site_colour
-from contracts.questions import decimals
 from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
+from onehall.contracts.questions import decimals
 
 _FONTS: Final = {"zh-Hans": ("SC", "TC"), "zh-Hant": ("TC", "SC"), "en": ("SC", "TC")}
 _LOCALES: Final = {"zh-Hans": ("zh", "cn"), "zh-Hant": ("zh", "hk"), "en": ("en", "gb")}

@@ -9,8 +9,6 @@ from typing import Any, Final
 
 from chassis.util.spreadsheets.cells import word
 from chassis.util.spreadsheets.table_reader import BrokenTable
-from contracts.city import CitySource, InUse, office_code
-from contracts.fuzzy_lookup import Spellings
 from gateway.city_workbook import cell_values, reader, staff_rows
 from gateway.city_workbook.import_plan import Difference, Origin, Plan, empty_plan, message
 from gateway.city_workbook.layout import MAX_OFFICES
@@ -24,6 +22,8 @@ from gateway.city_workbook.name_lookup import (
     short_region_code,
 )
 from gateway.city_workbook.reader import Row
+from onehall.contracts.city import CitySource, InUse, office_code
+from onehall.contracts.fuzzy_lookup import Spellings
 
 _CONTACT: Final = ("address", "phone", "opening", "hours")
 _FIELDS: Final = {

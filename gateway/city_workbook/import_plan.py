@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final, NotRequired, TypedDict
 
-from contracts.city import Directory, empty_directory
-from contracts.responses.staff_import import StaffRow
+from onehall.contracts.city import Directory, empty_directory
+from onehall.contracts.responses.staff_import import StaffRow
 
 _MAX_QUOTED: Final = 80
 

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final, Protocol
 
-from contracts.city import ChangeResult, CitySource, DirectoryChange, EntryError, InUse
-from contracts.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 from gateway.city_workbook import sandbox_tasks
 from gateway.city_workbook.import_plan import Message, Plan, cell_of, message
+from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, EntryError, InUse
+from onehall.contracts.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 
 DIRECTORY_RULE: Final = "directory:"
 """The beginning of a rule of `cases`, which has its own messages."""

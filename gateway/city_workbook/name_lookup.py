@@ -12,7 +12,7 @@ from stdnum import numdb
 
 from chassis.domain import department_codes
 from chassis.util.spreadsheets.cells import plain_code, word
-from contracts.fuzzy_lookup import Spellings, spellings_of
+from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
 
 Entry = dict[str, Any]
 """An entry of any kind. The columns of a sheet name its fields."""

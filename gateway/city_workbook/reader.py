@@ -16,9 +16,9 @@ from chassis.util.spreadsheets import table_reader
 from chassis.util.spreadsheets.cells import folded, word
 from chassis.util.spreadsheets.footers import is_footer
 from chassis.util.spreadsheets.table_reader import BrokenTable, Table
-from contracts import typed
 from gateway.city_workbook.import_plan import Origin, Plan, cell_of, message
 from gateway.city_workbook.layout import LAYOUTS, Layout
+from onehall.contracts import typed
 
 _HEADING_ROWS: Final = 30
 """The headings are in one of so many first rows."""

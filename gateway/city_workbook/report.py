@@ -9,11 +9,11 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain import directory_errors
-from contracts.responses.staff_import import MAX_ROWS, StaffDifference
 from gateway.city_workbook import layout
 from gateway.city_workbook.import_plan import Difference, Message, Plan
 from gateway.city_workbook.importer import DIRECTORY_RULE, Review
 from gateway.i18n import Catalogue
+from onehall.contracts.responses.staff_import import MAX_ROWS, StaffDifference
 
 MAX_LISTED: Final = 100
 """How many entries or people of one kind of change are listed. All who would be disabled are."""

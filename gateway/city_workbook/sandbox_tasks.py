@@ -12,12 +12,12 @@ import json
 from collections.abc import Sequence
 from typing import IO
 
-from contracts.city import CitySource, Directory, InUse
-from contracts.responses.staff_import import ListedStaff
 from gateway.city_workbook.import_plan import Plan, empty_plan, message
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.files import sandbox_runner, zip_validation
 from gateway.files.errors import FileRefused
+from onehall.contracts.city import CitySource, Directory, InUse
+from onehall.contracts.responses.staff_import import ListedStaff
 
 
 async def plan_of(content: bytes, source: CitySource, in_use: InUse) -> Plan:

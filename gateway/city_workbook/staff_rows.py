@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Any, Final
 
 from chassis.util.spreadsheets.cells import word
-from contracts.city import InUse
 from gateway.city_workbook import cell_values
 from gateway.city_workbook.import_plan import Plan
 from gateway.city_workbook.layout import ROLES
 from gateway.city_workbook.name_lookup import Names, name_of
 from gateway.city_workbook.reader import Row
+from onehall.contracts.city import InUse
 
 _ROLE_OF: Final = {spelling: role for role, words in ROLES.items() for spelling in (role, *words)}
 _KINDS: Final = {"department": "departments", "hall": "halls"}

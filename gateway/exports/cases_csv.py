@@ -7,11 +7,11 @@ from datetime import datetime
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
-from contracts.actors import Actor
 from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
 
 COLUMNS: Final = (
     *("number", "item", "item_name", "department", "handled_by", "region", "kind", "channel", "status", "decision"),

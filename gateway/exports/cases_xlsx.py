@@ -8,13 +8,13 @@ from datetime import date, datetime
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
-from contracts.actors import Actor
 from gateway import city
 from gateway.exports import cases_csv
 from gateway.files.xlsx.workbooks import Row, long_workbook
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
 
 COLUMNS: Final = (
     *("number", "item", "status", "submitted", "decided", "due", "due-on", "statutory-due-on", "answer-by"),

@@ -10,9 +10,9 @@ from starlette.responses import Response, StreamingResponse
 from werkzeug.datastructures import Range
 from werkzeug.http import parse_range_header
 
-from contracts.files import EXTENSIONS, MEDIA_TYPES
 from gateway.files.download_names import attachment
 from gateway.files.store import FileStore, in_thread, translate_store_errors
+from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
 
 _EXTENSIONS_BY_TYPE = {
     MEDIA_TYPES[kind]: tuple(f".{extension}" for extension in extensions) for kind, extensions in EXTENSIONS.items()

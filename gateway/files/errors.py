@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 
 
 class FileRefused(Exception):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.actors import Actor
 from gateway.files.errors import FileRefused
 from gateway.files.store import FileStore, in_thread
 from gateway.files.upload_checks import Checker
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
 
 
 async def move(rpc: Rpc, store: FileStore, checker: Checker, actor: Actor, file_id: str, document: str) -> None:

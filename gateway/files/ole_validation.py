@@ -10,9 +10,9 @@ import struct
 import zipfile
 from typing import IO, Final
 
-from contracts.files import DOC, XLS
 from gateway.files import zip_validation
 from gateway.files.errors import FileRefused
+from onehall.contracts.files import DOC, XLS
 
 _MAIN_STREAMS: Final = {"worddocument": DOC, "workbook": XLS, "book": XLS}
 _MACRO_STORAGES: Final = frozenset({"vba", "macros", "_vba_project", "_vba_project_cur"})

@@ -6,8 +6,6 @@ import hashlib
 from contextlib import suppress
 from typing import Any
 
-from contracts.errors import ServiceUnavailable
-from contracts.files import MEDIA_TYPES, PICTURES
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
@@ -15,6 +13,8 @@ from gateway.files.sandbox_runner import Task
 from gateway.files.service import Files, max_upload_bytes, refusal
 from gateway.files.store import STORE_ERRORS, in_thread
 from gateway.files.upload_streaming import part_name
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.files import MEDIA_TYPES, PICTURES
 
 _PICTURES = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from fsspec.asyn import sync_wrapper
 from s3fs import S3FileSystem
 
-from contracts.proxies import proxy_for
+from onehall.contracts.proxies import proxy_for
 
 _COMPATIBILITY_OPTIONS: Final = dict.fromkeys(
     ("request_checksum_calculation", "response_checksum_validation"), "when_required"

@@ -26,7 +26,7 @@ SECCOMP: Final = "seccomp"
 LANDLOCK: Final = "Landlock"
 FEATURES: Final = frozenset((SECCOMP, LANDLOCK))
 
-_OUR_CODE: Final = ("gateway", "chassis", "contracts")
+_OUR_CODE: Final = ("gateway", "chassis", "onehall")
 """These packages are readable, but not the folder around them: in a checkout it has `.env` and the data in `var/`."""
 _SYSTEM_PATHS: Final = (
     *("/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/local/lib", "/usr/local/lib64", "/etc/ld.so.cache"),

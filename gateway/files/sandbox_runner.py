@@ -25,9 +25,9 @@ from pathlib import Path
 from typing import IO, Any, Final, cast
 
 from chassis.util import libheif
-from contracts.files import FAULTS
 from gateway.files import sandbox
 from gateway.files.errors import FileRefused, NoHeicDecoder
+from onehall.contracts.files import FAULTS
 
 log = logging.getLogger(__name__)
 

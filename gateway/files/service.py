@@ -12,9 +12,6 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import Response
 
-from contracts.actors import Actor
-from contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
-from contracts.files import ENDINGS_OF_PICTURES, MAX_SENT, MEDIA_TYPES, PICTURES, most_sent, takes_pictures
 from gateway.files.download import headers_of, stream
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
@@ -24,6 +21,9 @@ from gateway.files.upload_names import name_of
 from gateway.files.upload_streaming import part_name, receive
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
+from onehall.contracts.files import ENDINGS_OF_PICTURES, MAX_SENT, MEDIA_TYPES, PICTURES, most_sent, takes_pictures
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 _INTERNAL: Final = ("parts", "extension", "types", "legacy_types", "most_bytes", "is_printed", "is_there")

@@ -27,9 +27,9 @@ from fsspec.implementations.local import LocalFileSystem
 from fsspec.spec import AbstractBufferedFile
 
 from chassis.observability import dependency_health
-from contracts.errors import ServiceUnavailable
-from contracts.files import MAX_BYTES
 from gateway.files.errors import FileMissing
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.files import MAX_BYTES
 
 log = logging.getLogger(__name__)
 

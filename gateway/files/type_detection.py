@@ -12,7 +12,10 @@ from typing import IO, Any, Final
 
 from PIL import Image, UnidentifiedImageError
 
-from contracts.files import (
+from gateway.files import mp4_validation, ole_validation, sandbox_runner, zip_validation
+from gateway.files.errors import FileRefused
+from gateway.files.pdf import validation
+from onehall.contracts.files import (
     ARCHIVES,
     DOC,
     DOCX,
@@ -34,9 +37,6 @@ from contracts.files import (
     endings_taken,
     takes_pictures,
 )
-from gateway.files import mp4_validation, ole_validation, sandbox_runner, zip_validation
-from gateway.files.errors import FileRefused
-from gateway.files.pdf import validation
 
 MAX_PIXELS: Final = 64_000_000
 """The most pixels of a picture that is stored as it is. Opening such a picture takes 256 MB of memory. A larger one is

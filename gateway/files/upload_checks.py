@@ -13,9 +13,6 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from typing import Any
 
-from contracts.actors import SYSTEM
-from contracts.errors import ServiceError
-from contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE
 from gateway import metrics
 from gateway.files import sandbox_runner, type_detection
 from gateway.files.errors import FileRefused
@@ -28,6 +25,9 @@ from gateway.files.virus_scanner import Scanner, ScannerUnavailable
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, notify, rating
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ServiceError
+from onehall.contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE
 
 log = logging.getLogger(__name__)
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final
 from urllib.parse import unquote_to_bytes
 
-from contracts import typed
+from onehall.contracts import typed
 
 _MAX_LENGTH: Final = 200
 _UNREADABLE: Final = "\ufffd"

@@ -24,8 +24,8 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import IO, Final
 
-from contracts.files import MAX_BYTES
 from gateway.files.errors import FileRefused
+from onehall.contracts.files import MAX_BYTES
 
 MAX_ENTRIES: Final = 10_000
 """An OFD has at least one entry for each page, and often three."""

@@ -14,7 +14,7 @@ from fastapi import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from contracts.calls import is_read
+from onehall.contracts.calls import is_read
 
 _is_head: ContextVar[bool] = ContextVar("is_head", default=False)
 

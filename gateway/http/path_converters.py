@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from starlette.convertors import Convertor, StringConvertor, register_url_convertor
 
-from contracts.typed import case_number
+from onehall.contracts.typed import case_number
 
 
 class CodeConvertor(Convertor[str]):

@@ -16,10 +16,10 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
-from contracts.errors import InvalidInput
 from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import notify
 from gateway.usecases.rating_by_reply import Reply, rate
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/callbacks", include_in_schema=False)
 

@@ -20,8 +20,6 @@ from starlette.responses import PlainTextResponse, Response
 
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
-from contracts import typed
-from contracts.errors import NotFound, ServiceError, TooManyAttempts
 from gateway.auth.sessions import CookieCipher
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.inbound.sms_callbacks import Receipt, settle
@@ -29,6 +27,8 @@ from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import cases
 from gateway.usecases.rating_by_reply import NOT_INVITED, RATED, RATED_BEFORE, Reply, rate
 from gateway.web.dates import expected_on
+from onehall.contracts import typed
+from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
 
 router = APIRouter(prefix="/callbacks/wechat", include_in_schema=False)
 

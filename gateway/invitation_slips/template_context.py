@@ -11,10 +11,10 @@ from typing import Any, Final
 import segno
 
 from chassis.util import clock
-from contracts.responses.staff_invitations import Slip
 from gateway import city
 from gateway.certificates.template_context import script_of
 from gateway.i18n import Catalogue
+from onehall.contracts.responses.staff_invitations import Slip
 
 TEMPLATE: Final = Path(__file__).with_name("slips.typ")
 

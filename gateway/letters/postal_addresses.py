@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from contracts.countries import MAINLAND
 from gateway.i18n import CATALOGUES
+from onehall.contracts.countries import MAINLAND
 
 _CHINESE: Final = re.compile("[\u3400-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
 _CODE_AFTER_TOWN: Final = """

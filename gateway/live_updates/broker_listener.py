@@ -16,10 +16,10 @@ from typing import Final, Protocol
 import aio_pika
 from aio_pika.abc import AbstractChannel, AbstractIncomingMessage
 
-from contracts import topology
-from contracts.encounters import tells_opinion
 from gateway.live_updates.listeners import Listeners
 from gateway.rpc.calls import ConnectionLost
+from onehall.contracts import topology
+from onehall.contracts.encounters import tells_opinion
 
 FIRST_BACKOFF, MAX_BACKOFF = 1.0, 60.0
 IDLE_SECONDS: Final = 60.0

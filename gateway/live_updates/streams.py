@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Final
 
 from chassis.util.poll_intervals import scaled
-from contracts.errors import ServiceError
 from gateway.live_updates.listeners import Listener
+from onehall.contracts.errors import ServiceError
 
 CHECK_SECONDS: Final = 10.0
 """How often the gateway checks whether the session of an open page still exists. It also sends a comment each time, so

@@ -16,8 +16,6 @@ from typing import Any, Final
 from chassis.observability import dependency_health
 from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
-from contracts.actors import SYSTEM
-from contracts.errors import ActionNotAllowed, ServiceError
 from gateway import city
 from gateway.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
@@ -27,6 +25,8 @@ from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealServic
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ActionNotAllowed, ServiceError
 
 log = logging.getLogger(__name__)
 

@@ -12,8 +12,8 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceUnavailable
 
 MAX_BATCH_SIZE = 100
 MAX_WAIT_SECONDS = 0.1

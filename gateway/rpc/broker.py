@@ -26,11 +26,11 @@ from aiormq import Channel, spec
 from aiormq.abc import DeliveredMessage
 
 from chassis.observability import dependency_health
-from contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
-from contracts.errors import ServiceUnavailable
-from contracts.topology import SERVICES
 from gateway.rpc.broker_probe import CONFIRM_SECONDS, POLL_SECONDS, Blocked, BrokerProbe
 from gateway.rpc.calls import Call, ConnectionLost
+from onehall.contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.topology import SERVICES
 
 REPLY_QUEUE_TTL = 300_000
 HEARTBEAT = 5

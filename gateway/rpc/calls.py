@@ -11,9 +11,9 @@ from functools import lru_cache
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from chassis.util import clock, request_context
-from contracts.actors import Actor
-from contracts.calls import is_repeatable
-from contracts.errors import ERROR_OF_PATH
+from onehall.contracts.actors import Actor
+from onehall.contracts.calls import is_repeatable
+from onehall.contracts.errors import ERROR_OF_PATH
 
 P = ParamSpec("P")
 Result = TypeVar("Result")

@@ -11,8 +11,6 @@ from typing import Any, Protocol
 from aio_pika.abc import AbstractChannel
 from fastapi import Request
 
-from contracts.actors import Actor
-from contracts.errors import ServiceError, ServiceUnavailable
 from gateway import metrics
 from gateway.http.head_requests import require_read_only
 from gateway.rpc.batching import RpcBatcher
@@ -20,6 +18,8 @@ from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc_methods import identity
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceError, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

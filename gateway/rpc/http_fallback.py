@@ -10,8 +10,8 @@ from typing import Any
 import httpx2
 
 from chassis.net.ca_bundle import authorities_for
-from contracts.errors import ServiceUnavailable
 from gateway.rpc.calls import Call
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

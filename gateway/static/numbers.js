@@ -1,4 +1,4 @@
-// Computed values and comparisons while people type, as in contracts/questions. A number is a fraction of two BigInts,
+// Computed values and comparisons while people type, as in onehall/contracts/questions. A number is a fraction of two BigInts,
 // never a float. Each field that needs this file links it as a module, which runs once.
 (() => {
   const POWERS = { 万: 4, 萬: 4, 亿: 8, 億: 8 };

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.files import EXTENSIONS, MEDIA_TYPES
 from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
@@ -13,6 +11,8 @@ from gateway.files.service import Files
 from gateway.files.upload_names import name_of
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import notify
+from onehall.contracts.actors import Actor
+from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
 
 _TYPE_OF = {media_type: EXTENSIONS[kind][0].upper() for kind, media_type in MEDIA_TYPES.items()}
 

@@ -6,10 +6,10 @@ from __future__ import annotations
 import uuid
 
 from chassis.domain.case_responses import CasesOfPerson
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 
 
 async def find(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:

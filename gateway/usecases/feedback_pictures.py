@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from contracts.actors import Actor
 from gateway.files.images.strip_metadata import only_pixels
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
@@ -13,6 +12,7 @@ from gateway.files.service import Files
 from gateway.files.store import FileStore, in_thread, translate_store_errors
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import rating
+from onehall.contracts.actors import Actor
 
 
 async def save_upload(rpc: Rpc, files: Files, form: FileForm, actor: Actor | None) -> str:

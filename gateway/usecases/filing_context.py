@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from typing import Any, TypeVar
 
 from chassis.domain.case_responses import CaseView
-from contracts import identity_documents
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
+from onehall.contracts import identity_documents
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput
 
 
 def new_idempotency_key() -> str:

@@ -9,11 +9,11 @@ from urllib.parse import urlencode
 from chassis.domain.calendar_days import ListedCalendar
 from chassis.domain.opening_hours import Status, status_at
 from chassis.util import clock
-from contracts.city import Department, Hall
-from contracts.errors import NotFound, ServiceUnavailable
 from gateway import city
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases
+from onehall.contracts.city import Department, Hall
+from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 MAP_SEARCH: Final = "https://uri.amap.com/search"
 """Amap's link for a search. It needs no key, and opens the app on a phone that has it."""

@@ -10,13 +10,13 @@ from contextlib import suppress
 from typing import Any, Final
 
 from chassis.domain.case_responses import CaseDetail
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotFound
-from contracts.typed import case_number
 from gateway import city
 from gateway.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.typed import case_number
 
 MAX_SEARCH_LENGTH: Final = 200
 """How many characters of a message are used to find the department. The catalogue's search reads no more."""

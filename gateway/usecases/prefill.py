@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from chassis.domain.case_responses import SavedDraft
-from contracts.actors import Actor
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page
+from onehall.contracts.actors import Actor
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,10 +12,10 @@ from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import CaseAlreadyRated, NotFound
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity, notify, rating
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseAlreadyRated, NotFound
 
 RATED, RATED_BEFORE, NOT_INVITED = "rated", "rated-before", "not-invited"
 

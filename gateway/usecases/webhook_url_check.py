@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.ssrf_guard import AddressRefused, HostNotFound, Networks, Resolve, ResolverBusy, UrlRefused
-from contracts.errors import InvalidInput, ServiceUnavailable
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 
 class WebhookUrlChecker:

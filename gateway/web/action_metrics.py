@@ -10,9 +10,9 @@ from __future__ import annotations
 import re
 from functools import cache
 
-from contracts.actors import CHANNELS, Actor
 from gateway import metrics
 from gateway.auth.channels import channel_for_path
+from onehall.contracts.actors import CHANNELS, Actor
 
 SIGN_IN, FILE, READ, RATE, INBOX, OTHER = ACTIONS = ("sign-in", "file", "read", "rate", "news", "other")
 """The actions that are counted separately. `INBOX` means that somebody reads their inbox; emails and text messages have

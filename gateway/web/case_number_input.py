@@ -6,10 +6,10 @@ from typing import Annotated, Final
 
 from fastapi import Query
 
-from contracts.errors import InvalidInput
-from contracts.typed import LONGEST_COPY, case_number
 from gateway.problems import describe_error
 from gateway.web.page import Page
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.typed import LONGEST_COPY, case_number
 
 MAX_SHOWN: Final = 100
 """How many characters of an invalid number the field shows again."""

@@ -11,10 +11,10 @@ from fastapi import HTTPException, Request
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from contracts.files import MAX_SENT
 from gateway.http.content_security_policy import EDITOR_POLICY, content_security_policy
 from gateway.problems import COMPRESSED, CROSS_SITE, HEADERS_TOO_LARGE, TOO_LARGE
 from gateway.web.error_handlers import error_response
+from onehall.contracts.files import MAX_SENT
 
 MAX_BODY = 1_000_000
 MAX_UPLOAD = 5 * MAX_SENT + MAX_BODY

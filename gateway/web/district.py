@@ -15,10 +15,10 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import Response
 
-from contracts.regions import nearest
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL, Channel
 from gateway.auth.sessions import DISTRICT, KIOSK_HALL, LANGUAGE_SECONDS, SESSION_DISTRICT, Cookies, Visitor
+from onehall.contracts.regions import nearest
 
 ALL: Final = "all"
 _CHOICE: Final = re.compile(f"[0-9]{{6,12}}|{ALL}")

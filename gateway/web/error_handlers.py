@@ -15,15 +15,6 @@ from starlette.responses import RedirectResponse, Response
 from starlette.types import Scope
 
 from chassis.util import request_context
-from contracts.errors import (
-    InvalidInput,
-    ItemNotOnline,
-    NotFound,
-    NotPermitted,
-    ServiceError,
-    SessionEnded,
-    StepUpRequired,
-)
 from gateway import problems
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
@@ -45,6 +36,15 @@ from gateway.web import form_recovery
 from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
+from onehall.contracts.errors import (
+    InvalidInput,
+    ItemNotOnline,
+    NotFound,
+    NotPermitted,
+    ServiceError,
+    SessionEnded,
+    StepUpRequired,
+)
 
 log = logging.getLogger(__name__)
 

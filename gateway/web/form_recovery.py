@@ -18,8 +18,6 @@ from urllib.parse import parse_qsl, urlencode
 from fastapi import HTTPException, Request
 from starlette.datastructures import FormData
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError
 from gateway.auth.sessions import Visitor
 from gateway.files.multipart import FileForm
 from gateway.i18n import is_language
@@ -28,6 +26,8 @@ from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import identity
 from gateway.web.form_refill import Typed, fill_in, leftover
 from gateway.web.text_size import requested_size
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError
 
 log = logging.getLogger(__name__)
 

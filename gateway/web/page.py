@@ -16,8 +16,6 @@ from python_multipart.multipart import parse_options_header
 from starlette.datastructures import FormData
 from starlette.responses import HTMLResponse, Response
 
-from contracts.actors import Actor
-from contracts.errors import NotFound, SessionEnded
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import (
     ACTING_COOKIES,
@@ -63,6 +61,8 @@ from gateway.web.redirects import page_of
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, SessionEnded
 
 RECOVERY_PLACEHOLDER = "<!-- unsent -->"
 UTF_8 = (b"utf-8", b"utf8")

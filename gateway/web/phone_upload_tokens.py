@@ -12,9 +12,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final
 
-from contracts.errors import SessionEnded
 from gateway.auth.sessions import CookieCipher
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import SessionEnded
 
 if TYPE_CHECKING:
     from gateway.web.page import Page

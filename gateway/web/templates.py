@@ -16,7 +16,6 @@ from markupsafe import Markup, escape
 
 from chassis.domain.case_responses import HistoryEntry
 from chassis.util.linkify import linkify
-from contracts.telephones import telephone
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
@@ -31,6 +30,7 @@ from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
 from gateway.web.lang_attributes import with_lang
 from gateway.web.tab_bar import is_form, tab_of
+from onehall.contracts.telephones import telephone
 
 _FOLDER = Path(__file__).parents[1]
 STATIC = _FOLDER / "static"

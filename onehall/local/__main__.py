@@ -19,7 +19,7 @@ import click
 
 from chassis.util.state_folder import state_folder
 from cli.common.i18n import translate
-from contracts.topology import process_of
+from onehall.contracts.topology import process_of
 from onehall.local.backup import SECRETS, back_up, restore_backup
 from onehall.local.console import Failure
 from onehall.local.crash_watch import watch

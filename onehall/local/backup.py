@@ -20,7 +20,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from contracts.release import commit
+from onehall.contracts.release import commit
 from onehall.local import database, file_backup
 from onehall.local.console import Failure, wait_until
 from onehall.local.platform import Platform

@@ -15,8 +15,8 @@ from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPError, ProbableAuthenticationError
 
 from chassis import broker_definitions
-from contracts.broker_accounts import MESSAGE_BYTES, Account, accounts
-from contracts.topology import ACKNOWLEDGE_SECONDS
+from onehall.contracts.broker_accounts import MESSAGE_BYTES, Account, accounts
+from onehall.contracts.topology import ACKNOWLEDGE_SECONDS
 from onehall.local.broker_binaries import find_program
 from onehall.local.console import Failure
 from onehall.local.environment import broker_password

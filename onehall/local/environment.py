@@ -10,8 +10,8 @@ import secrets
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
-from contracts import broker_accounts
-from contracts.topology import SERVICES
+from onehall.contracts import broker_accounts
+from onehall.contracts.topology import SERVICES
 from onehall.local import demo_switch
 from onehall.local.fakes import company_registry, evidence_registries, population_registry, seal_service, sms_provider
 from onehall.local.state import State

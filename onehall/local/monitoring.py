@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from chassis.util.yaml_files import read_shipped
-from contracts.topology import processes
+from onehall.contracts.topology import processes
 from onehall.local.state import ROOT, State
 
 OBSERVE = "ONEHALL_OBSERVE"

@@ -13,8 +13,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from contracts import broker_accounts
-from contracts.topology import SERVICES
+from onehall.contracts import broker_accounts
+from onehall.contracts.topology import SERVICES
 from onehall.local import broker, database, demo_switch, health_check, monitoring
 from onehall.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from onehall.local.environment import (
@@ -215,7 +215,7 @@ class Platform:
     def has_older_code(self) -> bool:
         """Whether a file that processes read at their start was changed after the platform was started."""
         started = self.state.settings.stat().st_mtime
-        packages = (ROOT / name for name in ("chassis", "contracts", "gateway", "onehall", "services"))
+        packages = (ROOT / name for name in ("chassis", "gateway", "onehall", "services"))
         files = (file for package in packages for file in package.rglob("*"))
         return any(file.stat().st_mtime > started for file in files if file.suffix in (".py", ".html", ".po", ".yaml"))
 

@@ -10,9 +10,9 @@ from chassis.config.settings import ProcessSettings, variables_of
 from chassis.relay.settings import RelaySettings
 from chassis.util import poll_intervals
 from chassis.webhooks.settings import WebhookSettings
-from contracts.topology import Process, processes
 from gateway.official_seals.settings import SealerSettings
 from gateway.settings import GatewaySettings
+from onehall.contracts.topology import Process, processes
 from services.cases.documents.registries.settings import RegistrySettings
 from services.cases.settings import CasesSettings
 from services.identity.notices.settings import NoticeSettings

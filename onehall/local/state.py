@@ -10,8 +10,8 @@ import stat
 from dataclasses import dataclass
 from pathlib import Path
 
-from contracts.topology import SERVICES, processes
-from contracts.topology import port as port_of_slot
+from onehall.contracts.topology import SERVICES, processes
+from onehall.contracts.topology import port as port_of_slot
 from onehall.local.console import Failure
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -104,7 +104,7 @@ def for_case_systems() -> str:
     """Return the line that starts the sample of a department's own case system. It needs the settings that
     `for_departments` gives."""
     python = shlex.quote(os.path.relpath(sys.executable))
-    command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m departments.sample run"
+    command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m onehall.departments.sample run"
     use = translate(
         "With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):"
     )

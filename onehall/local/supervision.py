@@ -16,7 +16,7 @@ import psutil  # type: ignore[import-untyped]
 from supervisor.states import STOPPED_STATES
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
-from contracts.topology import processes
+from onehall.contracts.topology import processes
 from onehall.local import orphan_processes
 from onehall.local.console import Failure, wait_until
 from onehall.local.environment import is_ours

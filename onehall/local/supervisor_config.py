@@ -10,8 +10,8 @@ import sys
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from contracts import broker_accounts, topology
-from contracts.topology import Process, processes
+from onehall.contracts import broker_accounts, topology
+from onehall.contracts.topology import Process, processes
 from onehall.local import broker, database, monitoring
 from onehall.local.console import Failure
 from onehall.local.environment import (

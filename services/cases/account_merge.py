@@ -17,9 +17,9 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
 from chassis.util import clock
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
-from contracts.events import AccountsJoined, ApplicantJoined
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.filing.drafts.commands import schedule_expiry_after_merge
 from services.cases.hall_queue import retention as tickets
 

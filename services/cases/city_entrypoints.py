@@ -11,8 +11,8 @@ from chassis.domain.calendar_days import CalendarDays
 from chassis.runtime.rpc import rpc
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
-from contracts.city import City
-from contracts.errors import NotPermitted, ServiceUnavailable
+from onehall.contracts.city import City
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.city import commands, queries
 from services.cases.city.announcement import ANNOUNCER

@@ -8,9 +8,9 @@ from sqlalchemy import select
 
 from chassis.domain.case_responses import HistoryEntry
 from chassis.util.pagination import decode, page, require_limit
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
-from contracts.responses.queue_tickets import OwnTicket
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.queue_tickets import OwnTicket
 from services.cases.core import store
 from services.cases.core.joint_parts import store as joint
 from services.cases.core.transaction import Transaction

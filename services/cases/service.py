@@ -15,10 +15,10 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
-from contracts.events.rectifications import HISTORY_OF
-from contracts.responses.launch_readiness import CatalogueReadiness
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
+from onehall.contracts.events.rectifications import HISTORY_OF
+from onehall.contracts.responses.launch_readiness import CatalogueReadiness
 from services.cases import account_merge, personal_data_export
 from services.cases.casework import case_file, one_step_decision, rating_event_handler, rectification_event_handler
 from services.cases.casework.applicant_contact import commands as contact_commands

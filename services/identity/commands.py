@@ -12,7 +12,7 @@ from typing import Any
 
 from chassis.db import cooldown_keys, feature_gates
 from chassis.db.database import Database, Session
-from contracts.errors import Fault, InvalidInput, UsernameTaken
+from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.counter_presence import store as presence_store

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
-from contracts.evidence import ANSWER_SCOPE
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
+from onehall.contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.id_numbers import with_check_digit
 from services.identity.core import platform_clients
 from services.identity.core.accounts.domain import Account
 from services.identity.core.clients.domain import CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
@@ -25,7 +25,7 @@ DEPARTMENTS = {
     "human-resources": "人力资源和社会保障局",
 }
 CASE_SYSTEM = "civil-affairs-system"
-"""The client of a department's own case system, for whoever builds one (`departments/sample.py`)."""
+"""The client of a department's own case system, for whoever builds one (`onehall/departments/sample.py`)."""
 ORGANISATIONS = {"city-hospital": "市人民医院"}
 """Organisations outside government that answer requests for evidence in the demo. Each needs an agreement for this."""
 PARTNERS = {"city-bank": "市商业银行"}

@@ -15,8 +15,8 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
-from contracts.actors import SYSTEM
-from contracts.errors import NotPermitted, ServiceUnavailable
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.identity import commands, queries
 from services.identity.authentication.auth_factors.service import FactorEntrypoints
 from services.identity.authentication.counter_presence.service import PresenceEntrypoints

@@ -10,7 +10,7 @@ from datetime import datetime
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.events import TicketChanged
+from onehall.contracts.events import TicketChanged
 from services.notify.preferences.topics import PLEASE_COME
 
 # the events of a booking arrive in any order, and a cancellation is final

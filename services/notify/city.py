@@ -8,7 +8,7 @@ import logging
 from chassis.db.database import Database
 from chassis.domain.city_replica import COPY, POLL_SECONDS
 from chassis.util.poll_intervals import scaled
-from contracts.city import Site, Text
+from onehall.contracts.city import Site, Text
 
 log = logging.getLogger(__name__)
 

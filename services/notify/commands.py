@@ -8,11 +8,11 @@ from typing import Any, Final
 
 from chassis.db.database import Session
 from chassis.util import clock
-from contracts import security
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.events import (
+from onehall.contracts import security
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import (
     AccountEvent,
     AccountsJoined,
     ApplicantJoined,

@@ -13,9 +13,9 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.actors import COMPANY_PREFIX, is_company
-from contracts.envelope import Envelope
-from contracts.events import CompanyMembersChanged
+from onehall.contracts.actors import COMPANY_PREFIX, is_company
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CompanyMembersChanged
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.preferences.topics import ACTION, COMPANY_INVITED, NEW_REPRESENTATIVE, events_of, topic_of

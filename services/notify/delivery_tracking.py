@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.domain.case_responses import CaseView
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.notify.deliveries import has_left_digest
 from services.notify.domain import EXTRA_CHANNELS, MAIL
 from services.notify.preferences.store import LISTED_WORK

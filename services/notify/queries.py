@@ -11,8 +11,8 @@ from typing import Any
 from uuid import UUID
 
 from chassis.db.database import Session
-from contracts import security
-from contracts.errors import InvalidInput
+from onehall.contracts import security
+from onehall.contracts.errors import InvalidInput
 from services.notify import store, template_versions
 from services.notify.locales import LOCALES
 from services.notify.rendering import CaseState, ItemNames, Text, Topic, render

@@ -9,8 +9,8 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 
 INVITATIONS: Final = ("rating.invited", "rating.reminded")
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from pydantic import SecretStr
 
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.notify.channels.base import Receipt
 from services.notify.domain import CHANNELS
 from services.notify.settings import NotifySettings

@@ -15,7 +15,7 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.notify import (
     applicant_reached_reports,
     booking_times,

@@ -30,7 +30,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID, insert
 from chassis.db.database import Session, at_end
 from chassis.db.prepared_statements import Prepared
 from chassis.util import request_context
-from contracts import security
+from onehall.contracts import security
 from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS, TicketFacts
 from services.notify.preferences import digests

@@ -18,7 +18,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts import security
+from onehall.contracts import security
 from services.notify.account_rendering import render_security
 from services.notify.locales import LOCALES
 from services.notify.rendering import events, shipped

@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from chassis.domain.audit_log import CLERK, DataAccess, record_all, viewer_of
-from contracts import access
-from contracts.events import OpinionViewed
-from contracts.regions import is_competent
+from onehall.contracts import access
+from onehall.contracts.events import OpinionViewed
+from onehall.contracts.regions import is_competent
 from services.rating.feedback_tickets.domain import MESSAGE, Ticket
 from services.rating.transaction import Transaction
 

@@ -15,7 +15,7 @@ from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
 

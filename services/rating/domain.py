@@ -7,10 +7,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.regions import is_competent
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import is_competent
 from services.rating.rating_record import GOOD
 
 SCORES: Final = (1, 2, 3, 4, 5)

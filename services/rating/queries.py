@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating import access_log, domain, store
 from services.rating.encounters import store as encounters
 from services.rating.encounters.anonymous_queries import may_read_rating

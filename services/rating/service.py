@@ -10,7 +10,7 @@ from chassis.domain.calendars import published
 from chassis.domain.city_replica_sync import CityFollower
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.rating import default_ratings, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
 from services.rating.encounters import case_rating_commands

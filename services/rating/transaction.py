@@ -14,7 +14,7 @@ from chassis.db.database import Session
 from chassis.domain.calendars import Calendars
 from chassis.domain.places import Places
 from chassis.domain.working_days import add_days, day_of
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.settings import RatingSettings
 
 

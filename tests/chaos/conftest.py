@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import trustme
 
-from contracts import topology
+from onehall.contracts import topology
 from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
 from tests.chaos.support.faults import await_all

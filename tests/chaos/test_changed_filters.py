@@ -4,7 +4,7 @@ from collections import defaultdict
 
 import pytest
 
-from contracts import filters, topology
+from onehall.contracts import filters, topology
 from tests.chaos.support.faults import await_all, replaced_process
 from tests.chaos.support.load import under_load
 from tests.chaos.support.subscribers import listening

@@ -4,7 +4,7 @@ import httpx2
 import pytest
 
 from cli.common import city_context
-from contracts.city import empty_directory
+from onehall.contracts.city import empty_directory
 from services.cases.city import commands, queries
 from tests.chaos.support.faults import stopped
 from tests.support.servers.processes import wait_until

@@ -14,9 +14,9 @@ import pytest
 from chassis.db.database import Database
 from chassis.messaging import outbox
 from chassis.relay.management_api import Management
-from contracts import topology
-from contracts.actors import SYSTEM
-from contracts.events import CaseClosed, CaseSubmitted
+from onehall.contracts import topology
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import CaseClosed, CaseSubmitted
 from tests.chaos.support.cluster import AMQP, MANAGEMENT, SIZE, START_SECONDS, balanced, cluster
 from tests.support.servers.processes import running, wait_until
 

@@ -12,9 +12,9 @@ from typing import Any
 import psycopg2
 import pytest
 
-from contracts.envelope import Envelope
-from contracts.topology import DELIVERY_LIMIT
-from departments import Subscriber, TryLater
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.topology import DELIVERY_LIMIT
+from onehall.departments import Subscriber, TryLater
 from onehall.local.platform import Platform
 from tests.support.messaging.department_broker import Command, Proxy, Queue, event, numbers, running
 from tests.support.servers.processes import SLOW, wait_until

@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import pytest
 
-from departments import queue_machine
+from onehall.departments import queue_machine
 from onehall.local import health_check
 from tests.chaos.support.faults import await_all, replaced_process, stopped
 from tests.support.browsers.page_client import browsing

@@ -9,9 +9,9 @@ import httpx2
 import pytest
 
 from cli.demo.stories import SECRET
-from contracts import topology
-from departments import ClientCredentials
-from departments.answers import Answers
+from onehall.contracts import topology
+from onehall.departments import ClientCredentials
+from onehall.departments.answers import Answers
 from services.identity.demo import PARTICULARS
 from tests.chaos.support.faults import (
     OURS,

@@ -11,7 +11,7 @@ import pytest
 
 from chassis.messaging import broker_topology
 from chassis.relay.stuck_queues import STUCK_SECONDS
-from contracts import topology
+from onehall.contracts import topology
 from tests.chaos.support.faults import flush_queue_metadata, programs_of, stopped
 from tests.chaos.support.load import under_load
 from tests.support.servers.processes import SLOW, wait_until

@@ -15,9 +15,9 @@ import pytest
 
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
-from contracts import filters, topology
-from contracts.envelope import CONTENT_TYPE, Envelope
-from contracts.events import CaseSubmitted
+from onehall.contracts import filters, topology
+from onehall.contracts.envelope import CONTENT_TYPE, Envelope
+from onehall.contracts.events import CaseSubmitted
 from onehall.local import health_check
 from tests.chaos.support.faults import flush_queue_metadata, frozen, hold_for, memory_alarm, pids, readiness, stopped
 from tests.chaos.support.load import ACCEPTABLE_STATUSES, under_load

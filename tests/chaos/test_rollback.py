@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from bench.released.versions import RELEASED
-from contracts import topology
-from contracts.release import GATED_SERVICES
+from onehall.contracts import topology
+from onehall.contracts.release import GATED_SERVICES
 from onehall.local.state import ROOT
 from tests.chaos.support.load import under_load
 from tests.chaos.support.rolling_upgrade import Rolling, has_history_of, released, today

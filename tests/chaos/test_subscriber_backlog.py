@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from contracts import filters
+from onehall.contracts import filters
 from tests.chaos.support.load import under_load
 from tests.chaos.support.subscribers import listening
 from tests.support.factories.subscriber_backlog import DEPARTMENT, EVENTS, NAME, QUEUE, add_history, far_behind

@@ -10,7 +10,7 @@ from contextlib import ExitStack
 import pytest
 
 from bench.released.versions import RELEASED
-from contracts import topology
+from onehall.contracts import topology
 from tests.chaos.support import upgrade_order
 from tests.chaos.support.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
 from tests.chaos.support.steady_load import Steady

@@ -18,7 +18,7 @@ from typing import IO
 from tests.support.repository import ROOT
 
 CHECKOUT = ROOT
-PACKAGES = ("contracts", "chassis", "services", "gateway", "departments", "cli")
+PACKAGES = ("chassis", "services", "gateway", "cli", "onehall")
 
 USER = 10_001
 """The id of the user as which our Dockerfile runs the services. This user has no name, neither in the image nor

@@ -22,8 +22,8 @@ import httpx2
 import pyotp
 import trustme
 
-from contracts import topology
 from deploy.check import prometheus
+from onehall.contracts import topology
 from tests.compose import project
 from tests.compose.compose_emulator import Composed
 from tests.compose.containers import CHECKOUT, OTHERS, run

@@ -51,7 +51,7 @@ def names(package: str) -> Iterator[tuple[str, list[str]]]:
 def _names(module: ModuleType) -> Iterator[str]:
     for name, value in vars(module).items():
         home = getattr(value, "__module__", module.__name__)
-        is_reexported = hasattr(module, "__path__") and str(home).startswith(("contracts", "departments"))
+        is_reexported = hasattr(module, "__path__") and str(home).startswith(("onehall", "contracts", "departments"))
         if name.startswith("_") or inspect.ismodule(value) or not (home == module.__name__ or is_reexported):
             continue
         yield name

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from contracts.topology import processes, publishers
 from deploy.check import prometheus
+from onehall.contracts.topology import processes, publishers
 from onehall.local.state import ROOT
 from tests.support.factories.alert_metrics import (
     BEGIN,

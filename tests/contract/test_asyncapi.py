@@ -5,10 +5,10 @@ import json
 import pytest
 from jsonschema import Draft7Validator, Draft202012Validator
 
-from contracts import topology
-from contracts.asyncapi import document
-from contracts.events import EVENTS, name_of
-from departments.credentials import RESOURCE, SCOPE
+from onehall.contracts import topology
+from onehall.contracts.asyncapi import document
+from onehall.contracts.events import EVENTS, name_of
+from onehall.departments.credentials import RESOURCE, SCOPE
 from tests.node import MODULES
 from tests.support.repository import ROOT
 

@@ -15,13 +15,13 @@ import re
 import pytest
 
 from cli.__main__ import onehall
-from contracts.asyncapi import document as asyncapi
-from contracts.release import VERSION
-from departments.__main__ import main as subscribe
-from departments.answering import main as answer
-from departments.dead import main as dead
-from departments.triggering import main as trigger
 from gateway.api.authentication import SCOPES
+from onehall.contracts.asyncapi import document as asyncapi
+from onehall.contracts.release import VERSION
+from onehall.departments.__main__ import main as subscribe
+from onehall.departments.answering import main as answer
+from onehall.departments.dead import main as dead
+from onehall.departments.triggering import main as trigger
 from services.cases.service import CasesService
 from services.identity.service import IdentityService
 from services.notify.service import NotifyService

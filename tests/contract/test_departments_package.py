@@ -10,8 +10,8 @@ from importlib.metadata import PathDistribution
 
 import pytest
 
-from contracts import installed
-from contracts.release import VERSION
+from onehall.contracts import installed
+from onehall.contracts.release import VERSION
 from tests.support.repository import ROOT
 
 SCRIPT = """

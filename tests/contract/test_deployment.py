@@ -31,15 +31,15 @@ from chassis.broker_definitions import password_name
 from chassis.config.settings import load
 from cli.commands.legacy_import import TakeOverSettings
 from cli.common.settings_and_databases import OperatorSettings
-from contracts.broker_accounts import accounts
-from contracts.release import VERSION
-from contracts.topology import SERVICES, Process, processes, publishers
 from deploy.check import __main__ as deployment
 from deploy.check import compose, kubernetes, network_table, prometheus, settings_table, staff_guide
 from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_class, settings_read_by
 from gateway.files.settings import FileSettings
 from gateway.main import KEEP_ALIVE_SECONDS
+from onehall.contracts.broker_accounts import accounts
+from onehall.contracts.release import VERSION
+from onehall.contracts.topology import SERVICES, Process, processes, publishers
 from onehall.local import broker
 from onehall.local.console import Failure
 from onehall.local.environment import is_ours, load_secrets
@@ -394,7 +394,12 @@ def test_a_publisher_has_a_relay_everywhere() -> None:
             "#deadletterswaiting is not a heading",
         ),
         ("deploy/grafana/dashboards/onehall.json", "Signing in", "Sign-in", "run `python -m deploy.grafana`"),
-        ("departments/api.py", "decision: Literal", "decided: Literal", "run `python -m deploy.check.department_"),
+        (
+            "onehall/departments/api.py",
+            "decision: Literal",
+            "decided: Literal",
+            "run `python -m deploy.check.department_",
+        ),
     ],
 )
 def test_check_finds_an_error_in_a_deployment_file(file: str, right: str, wrong: str, fault: str, copy: Path) -> None:
@@ -438,7 +443,7 @@ def break_file(file: Path, right: str, wrong: str) -> None:
 def copy(tmp_path: Path) -> Path:
     """A copy of the files that `deploy.check` reads. Tests put errors into it."""
     pages = (settings_table.PAGE, network_table.PAGE, *staff_guide.PAGES.values(), "docs/operate/run/runbook.md")
-    for file in ("docker-compose.yml", ".env.example", *pages, "departments/api.py"):
+    for file in ("docker-compose.yml", ".env.example", *pages, "onehall/departments/api.py"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
     for folder in ("deploy/compose", "deploy/grafana", "deploy/k8s", "deploy/prometheus"):
@@ -502,11 +507,12 @@ def test_the_http_route_of_the_guide_targets_our_gateway() -> None:
 
 @pytest.mark.slow
 def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
-    packages = ("contracts", "chassis", "services", "gateway", "departments", "cli", "onehall")
+    packages = ("contracts.py", "chassis", "services", "gateway", "departments.py", "cli", "onehall")
     listed = subprocess.run(["git", "ls-files", *packages], cwd=ROOT, capture_output=True, text=True, check=True)
     files = [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
     locks = ("requirements.lock", "requirements-dev.lock", "requirements-local.in")
-    for name in (*files, *locks, "pyproject.toml", "setup.py", "MANIFEST.in", "README.md", "LICENSE"):
+    recipe = ("pyproject.toml", "setup.py", "MANIFEST.in", "deploy/departments/alias_stubs.py")
+    for name in (*files, *locks, *recipe, "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
     for made in ("gateway/static/build", "gateway/fonts/build"):
@@ -523,6 +529,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     packed = set(zipfile.ZipFile(wheel).namelist())
     # the sources of the styles are needed only for building
     assert {name for name in files if not name.startswith("gateway/styles/")} - packed == set()
+    assert "departments-stubs/api.pyi" in packed
 
     zipfile.ZipFile(wheel).extractall(tmp_path / "installed")
     command = [sys.executable, "-m", "cli", "--version"]

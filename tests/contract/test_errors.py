@@ -5,7 +5,7 @@ import json
 import pytest
 
 from chassis.runtime.rpc_over_http import reply_to_caller
-from contracts.errors import ERROR_OF_PATH, ServiceError
+from onehall.contracts.errors import ERROR_OF_PATH, ServiceError
 
 VALIDATION_ERROR = {"pointer": "/birth_date", "rule": "format", "value": "date"}
 EXAMPLES = {
@@ -61,7 +61,9 @@ def every_subclass(error: type[ServiceError]) -> set[type[ServiceError]]:
 
 
 def test_every_error_is_in_the_table():
-    ours = {error for error in every_subclass(ServiceError) - {ServiceError} if error.__module__ == "contracts.errors"}
+    ours = {
+        error for error in every_subclass(ServiceError) - {ServiceError} if error.__module__ == ServiceError.__module__
+    }
     assert set(ERROR_OF_PATH.values()) == ours
 
 
@@ -69,6 +71,7 @@ def test_every_error_is_in_the_table():
 def test_an_error_survives_an_rpc_round_trip(error_class):
     error = error_class(*EXAMPLES[error_class.__name__])
     wire = json.loads(json.dumps(reply_to_caller(None, (error_class, error, None))))["error"]
+    assert wire["exc_path"] == f"contracts.errors.{error_class.__name__}"
     back = ERROR_OF_PATH[wire["exc_path"]](*wire["exc_args"])
     assert type(back) is error_class
     assert back.args == error.args

@@ -9,8 +9,8 @@ from cloudevents.core.bindings.http import from_http_event
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.envelope import CONTENT_TYPE, MAX_BYTES, Envelope, UnreadableEvent
-from contracts.events import EVENTS, Event, name_of
+from onehall.contracts.envelope import CONTENT_TYPE, MAX_BYTES, Envelope, UnreadableEvent
+from onehall.contracts.events import EVENTS, Event, name_of
 from tests.support.repository import ROOT
 
 GOLDEN = ROOT / "tests/contract/golden"

@@ -52,6 +52,11 @@ def test_the_guides_import_only_what_is_public():
     assert within(INTERNAL, imports_of(*(ROOT / "docs").rglob("*.md"))) - imports_of(PAGE) == set()
 
 
+def test_the_guides_import_no_alias():
+    """A department's project may have packages with these names."""
+    assert within(("departments", "contracts"), imports_of(*(ROOT / "docs").rglob("*.md"))) == set()
+
+
 def test_the_example_of_a_seal_adapter_imports_only_what_is_public():
     """Cities begin their own adapter with a copy of this file."""
     example = set(imports((ROOT / "gateway" / "official_seals" / "http_service.py").read_text()))

@@ -7,9 +7,9 @@ from functools import cache
 
 import pytest
 
-from contracts import topology
-from contracts.envelope import Envelope
-from contracts.events import EVENTS
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import EVENTS
 from tests.support.repository import ROOT
 
 GOLDEN = ROOT / "tests/contract/golden"

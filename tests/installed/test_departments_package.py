@@ -7,7 +7,7 @@ import re
 import pytest
 
 from cli.demo.stories import SECRET
-from contracts.release import describe
+from onehall.contracts.release import describe
 from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
 

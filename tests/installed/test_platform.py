@@ -8,7 +8,7 @@ import re
 import httpx2
 import pytest
 
-from contracts.release import describe
+from onehall.contracts.release import describe
 from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
 

@@ -15,7 +15,7 @@ import psycopg2
 
 from chassis.db.database import Database
 from chassis.domain import places_file
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped

@@ -12,8 +12,8 @@ import json
 import httpx2
 import pytest
 
-from contracts import topology
-from contracts.release import VERSION, commit
+from onehall.contracts import topology
+from onehall.contracts.release import VERSION, commit
 from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import APP, People

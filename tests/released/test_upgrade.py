@@ -11,7 +11,7 @@ import psycopg2
 import pytest
 
 from chassis.migrate import migrate
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from tests.released.release_data import require_own_services, require_same_places, upgraded
 from tests.support.factories.demo_users import People

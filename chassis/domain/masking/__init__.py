@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

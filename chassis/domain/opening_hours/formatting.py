@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Final
 
-from contracts.city import OpeningHours, OpeningPeriod
+from onehall.contracts.city import OpeningHours, OpeningPeriod
 
 EVERY_DAY: Final = [1, 2, 3, 4, 5, 6, 7]
 ALL_DAY: Final = ["00:00", "24:00"]

@@ -20,7 +20,7 @@ from chassis.domain.opening_hours.tokens import (
 from chassis.domain.opening_hours.validation import are_times, is_valid
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from contracts.city import OpeningHours
+from onehall.contracts.city import OpeningHours
 
 MAX_LENGTH: Final = 6_000
 _CLAUSE_END: Final = re.compile("[;；。\n]")

@@ -8,7 +8,7 @@ from datetime import date, datetime, time, timedelta
 from typing import Final
 
 from chassis.domain.working_days import LOCAL, Calendar, day_of
-from contracts.city import OpeningHours, OpeningPeriod
+from onehall.contracts.city import OpeningHours, OpeningPeriod
 
 SEARCHED_DAYS: Final = 370
 """How far ahead the next opening is searched for. Every season comes within this time."""

@@ -10,7 +10,7 @@ from typing import Final
 
 from chassis.domain.opening_hours.formatting import ALL_DAY, EVERY_DAY, MONTHS, WEEKDAYS
 from chassis.domain.opening_hours.validation import LEAP_YEAR
-from contracts import typed
+from onehall.contracts import typed
 
 Days = str | list[int]
 

@@ -7,7 +7,7 @@ from datetime import date
 from itertools import pairwise
 from typing import Any, Final, TypeGuard
 
-from contracts.city import OpeningHours
+from onehall.contracts.city import OpeningHours
 
 MAX_PERIODS: Final = 20
 MAX_TIMES: Final = 6

@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified
-from contracts import typed
+from onehall.contracts import typed
 
 ROUNDED: Final = re.compile(r"[0-9]E\+[0-9]|\.[0-9]+E[0-9]", re.IGNORECASE)
 """Matches numbers such as `5.11602E+17`, of which a spreadsheet has lost the last digits. A real code has neither a

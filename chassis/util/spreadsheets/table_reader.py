@@ -16,7 +16,7 @@ from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, Shee
 from chassis.util.spreadsheets import ods_reader, xlsx_reader
 from chassis.util.spreadsheets.number_formats import text_of_moment, text_of_number
 from chassis.util.spreadsheets.xlsx_reader import Cells, Range, Sheet, with_merged
-from contracts.encodings import decode
+from onehall.contracts.encodings import decode
 
 Row = tuple[int, list[str]]
 """The number of the line or row, counted from 1, and the texts of its cells."""

@@ -18,7 +18,7 @@ from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import current_language
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import (
     backward_compatibility,
     cache,

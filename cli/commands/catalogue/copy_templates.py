@@ -18,9 +18,9 @@ from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from contracts import typed
-from contracts.city import Directory, office_code
-from contracts.fuzzy_lookup import Spellings
+from onehall.contracts import typed
+from onehall.contracts.city import Directory, office_code
+from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue import cache, publishing, templates, yaml_loader
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -19,8 +19,8 @@ from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from contracts import typed
-from contracts.city import ListEntry
+from onehall.contracts import typed
+from onehall.contracts.city import ListEntry
 from services.cases.catalogue import option_list_store
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.source.translations import in_all_languages

@@ -15,8 +15,8 @@ import click
 
 from chassis.util.chinese_scripts import to_traditional
 from cli.common import i18n
-from contracts.city import Directory
-from contracts.fuzzy_lookup import Spellings
+from onehall.contracts.city import Directory
+from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue.data_import.columns import label_of
 from services.cases.catalogue.data_import.importer import ReadList
 from services.cases.catalogue.data_import.report import Line, Report

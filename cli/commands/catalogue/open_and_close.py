@@ -18,10 +18,10 @@ from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database, identity_database
-from contracts.actors import Actor
-from contracts.city import Directory
-from contracts.errors import ServiceUnavailable
-from contracts.responses.item_opening import DepartmentItem
+from onehall.contracts.actors import Actor
+from onehall.contracts.city import Directory
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.responses.item_opening import DepartmentItem
 from services.cases.catalogue import cache
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -8,9 +8,9 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from contracts.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 from gateway.api.account.mandate_schemas import Who
 from gateway.api.schemas import Body, Code, Text
+from onehall.contracts.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 
 Role = Literal["representative", "manager", "handler"]
 

@@ -8,14 +8,14 @@ from typing import Annotated, Any, Final
 
 from fastapi import Depends, Request
 
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.errors import ServiceError
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.official_schemas import Official
 from gateway.auth.tokens import InsufficientScope
 from gateway.cache import TimedCache
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, identity
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import ServiceError
 
 NAME_TTL_SECONDS: Final = 12 * 3_600
 """After this time an officer's name is sent to `cases` again, because people change their names."""

@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from fastapi import Depends, Query
 from pydantic import AfterValidator, WithJsonSchema
 
-from contracts.typed import LONGEST_COPY
 from gateway.api.schemas import ONE_OR_MORE, RepeatableFilter, Text, values_of
+from onehall.contracts.typed import LONGEST_COPY
 
 Word = Annotated[Text | None, Query(max_length=64)]
 Day = Annotated[

@@ -7,10 +7,10 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
-from contracts.actors import CHANNELS
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
+from onehall.contracts.actors import CHANNELS
 
 CaseStatus = Literal[
     "submitted",

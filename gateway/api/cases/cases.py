@@ -9,10 +9,6 @@ from fastapi import Header, Query, Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 
 from chassis.domain.case_responses import CaseView
-from contracts import typed
-from contracts.access import STAFF_PURPOSES
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
@@ -46,6 +42,10 @@ from gateway.usecases.filing_context import (
     new_idempotency_key,
     with_consent_explanations,
 )
+from onehall.contracts import typed
+from onehall.contracts.access import STAFF_PURPOSES
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput
 
 router = make_router("cases", "/cases")
 

@@ -7,12 +7,12 @@ from typing import Annotated
 from fastapi import Query
 from starlette.responses import JSONResponse, Response
 
-from contracts.typed import case_number
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.notification_status_schemas import SentMessages
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import CaseNumber
 from gateway.rpc_methods import cases, notify
+from onehall.contracts.typed import case_number
 
 router = make_router("inbox")
 

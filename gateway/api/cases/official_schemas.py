@@ -6,8 +6,8 @@ from typing import Annotated, Final
 
 from pydantic import Field
 
-from contracts.actors import WORK_SCOPE
 from gateway.api.schemas import Body, Text
+from onehall.contracts.actors import WORK_SCOPE
 
 OFFICIAL: Final = (
     f"for a department's own system (scope `{WORK_SCOPE}`), which has to send it: the official who has done this there."

@@ -6,7 +6,6 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
-from contracts.files import ANSWER_PHOTO
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.case_schemas import HistoryEntry
@@ -18,6 +17,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, IdempotencyKeyHeader, Text
 from gateway.files.multipart import FileForm
 from gateway.rpc_methods import cases
+from onehall.contracts.files import ANSWER_PHOTO
 
 router = make_router("cases", "/cases")
 

@@ -9,8 +9,8 @@ from uuid import UUID
 from pydantic import AnyUrl, BaseModel, BeforeValidator, ConfigDict, Field, WithJsonSchema
 from pydantic.types import JsonValue
 
-from contracts.filters import ANY, MOST_VALUES, TYPES
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
+from onehall.contracts.filters import ANY, MOST_VALUES, TYPES
 
 
 def _listed(value: Any) -> Any:

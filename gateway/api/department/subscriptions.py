@@ -7,8 +7,6 @@ from typing import Annotated, Any
 from fastapi import Security
 from starlette.responses import JSONResponse, Response
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
 from gateway.api.authentication import Services, WebhookEndpoints, get_subscriber
 from gateway.api.department.subscription_schemas import (
     Replay,
@@ -27,6 +25,8 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 
 router = make_router("subscriptions", "/subscriptions")
 

@@ -10,7 +10,6 @@ from typing import Annotated, Any
 from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
-from contracts.actors import IN_PERSON
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.documents.document_schemas import Documents, File
@@ -20,6 +19,7 @@ from gateway.files.multipart import FileForm
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
+from onehall.contracts.actors import IN_PERSON
 
 router = make_router("documents")
 

@@ -8,8 +8,6 @@ from typing import Annotated
 from fastapi import Depends
 from starlette.responses import JSONResponse, Response
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed
 from gateway.api.authentication import CasesActor, Services, get_source
 from gateway.api.cases.cases import IfMatch, Purpose
 from gateway.api.documents.evidence_schemas import (
@@ -26,6 +24,8 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed
 
 router = make_router("evidence")
 

@@ -17,8 +17,6 @@ from fastapi import Depends, HTTPException, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from contracts.errors import InvalidInput, UploadMoved
-from contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
@@ -29,6 +27,8 @@ from gateway.files.upload_names import decode, name_of
 from gateway.files.upload_streaming import CHECKSUMS, part_name, receive, require_length
 from gateway.problems import TOO_LARGE, catalogue_for, respond
 from gateway.rpc_methods import cases
+from onehall.contracts.errors import InvalidInput, UploadMoved
+from onehall.contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 
 VERSION = "1.0.0"
 EXTENSIONS = "creation,checksum,termination,expiration"

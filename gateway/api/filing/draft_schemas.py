@@ -8,8 +8,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from contracts.actors import CHANNELS
 from gateway.api.schemas import Body, Code, Form, LanguageText
+from onehall.contracts.actors import CHANNELS
 
 Revision = Annotated[int, Field(ge=0, le=2**31 - 1)]
 SaveId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}(\.[0-9]{1,15})?$")]

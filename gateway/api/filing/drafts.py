@@ -9,7 +9,6 @@ from fastapi import Header, HTTPException
 from starlette.responses import JSONResponse, Response
 
 from chassis.domain.case_responses import DraftSummary
-from contracts.errors import DraftChanged, ItemIsJoint, NotFound
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import Case
@@ -20,6 +19,7 @@ from gateway.api.schemas import Code, Id, Text
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import filing_options, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled
+from onehall.contracts.errors import DraftChanged, ItemIsJoint, NotFound
 
 router = make_router("drafts", "/drafts")
 

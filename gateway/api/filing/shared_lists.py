@@ -5,10 +5,10 @@ from __future__ import annotations
 from pydantic import BaseModel, Field
 
 from chassis.domain import shared_option_lists
-from contracts.errors import NotFound, ServiceUnavailable
 from gateway import city
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import LanguageText
+from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 router = make_router("items", "/lists")
 

@@ -9,12 +9,12 @@ from uuid import UUID
 from fastapi import Header, Path, Query, Request, Security
 from pydantic import BaseModel, ConfigDict, Field
 
-from contracts.actors import TICKETS_SCOPE, Actor
-from contracts.responses.queue_tickets import TicketView
 from gateway.api.authentication import Services, get_actor
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import DAY_FORMAT, LanguageText, Text
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import TICKETS_SCOPE, Actor
+from onehall.contracts.responses.queue_tickets import TicketView
 
 router = make_router("halls", "/halls")
 

@@ -7,7 +7,6 @@ from typing import Annotated, Any
 from fastapi import Path
 from starlette.responses import JSONResponse, Response
 
-from contracts.actors import Actor
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ChangedRating, EncounterList, EncounterRating, EncounterRatingGiving
 from gateway.api.ratings.rating_schemas import Rating
@@ -15,6 +14,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Digits
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
+from onehall.contracts.actors import Actor
 
 router = make_router("ratings", "/cases/{number:code}")
 

@@ -9,7 +9,6 @@ from pydantic import WithJsonSchema
 from starlette.responses import JSONResponse, Response
 
 from chassis.util import clock
-from contracts.errors import CaseNotClosed, NotFound
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ClosingRating, EncounterRatingGiving
 from gateway.api.ratings.encounters import NO_STORE, rate
@@ -17,6 +16,7 @@ from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiv
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
 from gateway.rpc_methods import cases, rating
+from onehall.contracts.errors import CaseNotClosed, NotFound
 
 router = make_router("ratings")
 

@@ -8,7 +8,6 @@ from typing import Annotated, Any
 from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
-from contracts.files import RESULT_DOCUMENT
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
@@ -22,6 +21,7 @@ from gateway.certificates.download import download, download_sealed, unprinted_i
 from gateway.files.multipart import FileForm
 from gateway.i18n import preferred
 from gateway.rpc_methods import cases
+from onehall.contracts.files import RESULT_DOCUMENT
 
 router = make_router("results")
 

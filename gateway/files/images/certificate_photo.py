@@ -7,14 +7,14 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import IO, Final
 
-from contracts.actors import SYSTEM
-from contracts.errors import ServiceError
-from contracts.files import JPEG
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 from gateway.files.images.conversion import convert_to_fit
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ServiceError
+from onehall.contracts.files import JPEG
 
 _MAX_BYTES: Final = 80_000
 """The most bytes of a photo on a certificate. They are enough for a sharp print in the size of a passport photo."""

@@ -12,12 +12,12 @@ from typing import IO, Final
 
 from PIL import Image, UnidentifiedImageError
 
-from contracts.files import JPEG, PDF, PNG
 from gateway.files import mp4_validation
 from gateway.files.errors import FileRefused
 from gateway.files.images import heic
 from gateway.files.images.colour_conversion import normalize
 from gateway.files.type_detection import MAX_PIXELS
+from onehall.contracts.files import JPEG, PDF, PNG
 
 FORMATS: Final = ("JPEG", "PNG", "WEBP", "GIF", "BMP", "DIB", "TIFF", "AVIF")
 MAX_PAGES: Final = 200

@@ -6,10 +6,10 @@ import io
 import json
 from typing import Any, Final
 
-from contracts.errors import NotFound
 from gateway.files import sandbox_runner
 from gateway.files.pdf.rendering import list_parts, render_part
 from gateway.files.store import FileStore, translate_store_errors
+from onehall.contracts.errors import NotFound
 
 MEDIA_TYPE: Final = "image/jpeg"
 MAX_WIDTH: Final = 2_480

@@ -10,11 +10,11 @@ from typing import IO, Any, Final
 
 from PIL import Image
 
-from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.files import sandbox_runner
 from gateway.files.images.colour_conversion import normalize
 from gateway.files.pdf.rendering import render_part
 from gateway.files.store import FileStore, translate_store_errors
+from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 SIDE: Final = 320
 """The length of a thumbnail's longer side in pixels. This is twice the length on the page, since phones have

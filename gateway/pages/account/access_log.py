@@ -8,11 +8,11 @@ from uuid import UUID
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, ServiceError, TooManyAttempts
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, ServiceError, TooManyAttempts
 
 router = APIRouter(prefix="/account/access-log")
 

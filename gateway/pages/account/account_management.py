@@ -13,15 +13,6 @@ from urllib.parse import quote
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import (
-    InvalidInput,
-    ServiceUnavailable,
-    SessionEnded,
-    SignInRefused,
-    SignInTooOld,
-    TooManyAttempts,
-)
-from contracts.identity_documents import PASSPORT
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION, delete_session_cookies
 from gateway.pages.auth.signed_out import show_end
@@ -32,6 +23,15 @@ from gateway.usecases import personal_data_export
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
+from onehall.contracts.errors import (
+    InvalidInput,
+    ServiceUnavailable,
+    SessionEnded,
+    SignInRefused,
+    SignInTooOld,
+    TooManyAttempts,
+)
+from onehall.contracts.identity_documents import PASSPORT
 
 router = APIRouter(prefix="/account")
 

@@ -10,13 +10,13 @@ from __future__ import annotations
 from fastapi import APIRouter, HTTPException
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, TooManyAttempts
 from gateway.pages.account.security import HERE, Owner
 from gateway.pages.auth.sign_in import Next, url_after_sign_in, with_next
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import InvalidInput, TooManyAttempts
 
 router = APIRouter(prefix=f"{HERE}/address")
 

@@ -9,12 +9,12 @@ from urllib.parse import quote, urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.actors import OWN_CLIENTS
 from gateway.auth.sessions import SESSION
 from gateway.pages.account.access_log import client_name
 from gateway.pages.auth.scope_descriptions import describe_scopes
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.actors import OWN_CLIENTS
 
 router = APIRouter(prefix="/device")
 

@@ -6,10 +6,10 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound, TooManyAttempts
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import NotFound, TooManyAttempts
 
 router = APIRouter()
 

@@ -14,7 +14,6 @@ from urllib.parse import quote
 from fastapi import APIRouter, Path, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, UPSTREAM_SESSION, for_target
 from gateway.http.content_security_policy import policy_with_script
 from gateway.http.head_requests import is_head, only_headers
@@ -28,6 +27,7 @@ from gateway.pages.auth.signed_out import THERE, keep_upstream_session
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused
 
 router = APIRouter()
 

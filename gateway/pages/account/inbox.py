@@ -8,10 +8,10 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ServiceError
 from gateway.pages.account.push_notifications import are_offered
 from gateway.rpc_methods import cases, notify, rating
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import ServiceError
 
 router = APIRouter(prefix="/inbox")
 

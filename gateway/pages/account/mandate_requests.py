@@ -9,8 +9,6 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotFound, TooManyAttempts
-from contracts.filters import is_part
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.catalogue_cache import ItemSearch
 from gateway.problems import describe_error
@@ -18,6 +16,8 @@ from gateway.rpc_methods import identity
 from gateway.web.dates import last_day
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, PollingPage, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
+from onehall.contracts.filters import is_part
 
 router = APIRouter()
 

@@ -11,7 +11,6 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.errors import InvalidInput, NotFound
 from gateway.auth.sessions import ACTING, CHOSE_COMPANY
 from gateway.catalogue_cache import ItemSearch
 from gateway.problems import describe_error
@@ -21,6 +20,7 @@ from gateway.web.dates import last_day
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import InvalidInput, NotFound
 
 router = APIRouter(prefix="/account/mandates")
 

@@ -9,13 +9,13 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
 from gateway.auth.sessions import CHOSEN, CHOSEN_SECONDS, LANGUAGE, LANGUAGE_SECONDS
 from gateway.i18n import is_language
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity, notify
 from gateway.web.language_preference import save_language
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/inbox/preferences")
 

@@ -9,13 +9,13 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.countries import MAINLAND, PLACES
-from contracts.doubts.words import is_address
-from contracts.errors import InvalidInput
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, checksum_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.countries import MAINLAND, PLACES
+from onehall.contracts.doubts.words import is_address
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/postal-address")
 

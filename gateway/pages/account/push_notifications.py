@@ -14,11 +14,11 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
 from gateway.auth.sessions import PUSH, PUSH_SECONDS
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/inbox/browsers")
 

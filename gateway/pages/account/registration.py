@@ -14,9 +14,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts import identity_documents
-from contracts.doubts.words import is_name
-from contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts, UsernameTaken
 from gateway.auth.sessions import DEVICE, SESSION
 from gateway.pages.account.account_management import ASSURANCE
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
@@ -28,6 +25,9 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts import identity_documents
+from onehall.contracts.doubts.words import is_name
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts, UsernameTaken
 
 router = APIRouter(prefix="/register")
 

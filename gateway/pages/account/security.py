@@ -14,8 +14,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
-from contracts.typed import without_blanks_around
 from gateway.auth.sessions import CEREMONY, SESSION
 from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
@@ -23,6 +21,8 @@ from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result
 from gateway.rpc_methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, SignInNeeded, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
+from onehall.contracts.typed import without_blanks_around
 
 router = APIRouter(prefix="/account/security")
 well_known = APIRouter()

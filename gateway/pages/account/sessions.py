@@ -8,11 +8,11 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.actors import OWN_CLIENTS
 from gateway.pages.account.security import Owner
 from gateway.pages.auth import scope_descriptions
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.actors import OWN_CLIENTS
 
 router = APIRouter(prefix="/account/sessions")
 

@@ -7,11 +7,11 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.errors import NotFound
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import NotFound
 
 router = APIRouter(prefix="/account/wechat")
 

@@ -10,13 +10,13 @@ from uuid import UUID
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, ServiceUnavailable
 from gateway.input_limits import MAX_ANSWER
 from gateway.pages.account.access_log import client_name, describe_change
 from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity, rating
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 router = APIRouter(prefix="/auditor")
 

@@ -8,13 +8,13 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts import typed
-from contracts.errors import InvalidInput, NotFound, TextChanged
 from gateway.i18n import LANGUAGES
 from gateway.problems import describe_error
 from gateway.rpc_methods import notify
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts import typed
+from onehall.contracts.errors import InvalidInput, NotFound, TextChanged
 
 router = APIRouter(prefix="/operator/texts")
 

@@ -15,9 +15,6 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts import typed
-from contracts.actors import STAFF_ROLES
-from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
 from gateway import city
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
@@ -27,6 +24,9 @@ from gateway.rpc.calls import P
 from gateway.rpc_methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts import typed
+from onehall.contracts.actors import STAFF_ROLES
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
 
 router = APIRouter(prefix="/operator")
 

@@ -8,8 +8,6 @@ from uuid import UUID
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound
-from contracts.responses.staff_invitations import MAX_SLIPS
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head
@@ -19,6 +17,8 @@ from gateway.pages.admin.staff_workplaces import office_hint
 from gateway.rpc_methods import identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import NotFound
+from onehall.contracts.responses.staff_invitations import MAX_SLIPS
 
 router = APIRouter(prefix="/operator/staff")
 

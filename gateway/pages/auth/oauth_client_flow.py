@@ -15,7 +15,6 @@ from urllib.parse import quote, urlencode
 from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound, NotPermitted
 from gateway.auth.sessions import ACTING, APP, CLERK, SIGN_IN, SIGN_IN_SECONDS, WEB
 from gateway.http.head_requests import is_head
 from gateway.rpc_methods import identity
@@ -23,6 +22,7 @@ from gateway.web import form_recovery
 from gateway.web.layout.navigation import start_of
 from gateway.web.page import Page
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import NotFound, NotPermitted
 
 SCOPE = "openid profile cases offline_access"
 MAX_TARGET_LENGTH = 2_000

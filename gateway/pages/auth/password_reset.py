@@ -16,8 +16,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts
-from contracts.typed import without_blanks_around
 from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.sign_in import sign_in_url, sign_in_with_password
@@ -25,6 +23,8 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts
+from onehall.contracts.typed import without_blanks_around
 
 router = APIRouter(prefix="/recover")
 invitations = APIRouter(prefix="/join")

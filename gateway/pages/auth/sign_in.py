@@ -9,7 +9,6 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Query, Request
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import SignInRefused
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, begin, finish
@@ -21,6 +20,7 @@ from gateway.pages.auth.sign_out_cleanup import sign_out_of
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
+from onehall.contracts.errors import SignInRefused
 
 router = APIRouter()
 

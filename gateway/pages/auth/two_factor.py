@@ -9,7 +9,6 @@ from urllib.parse import quote
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
 from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
@@ -21,6 +20,7 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 
 router = APIRouter(prefix="/login/second")
 

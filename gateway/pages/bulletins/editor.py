@@ -11,8 +11,6 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
-from contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
 from gateway.i18n import LANGUAGES
 from gateway.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.pages.bulletins import form
@@ -25,6 +23,8 @@ from gateway.usecases.bulletin_files import with_urls
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
+from onehall.contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
 
 router = APIRouter(prefix="/department/bulletins")
 

@@ -9,10 +9,10 @@ from zoneinfo import ZoneInfo
 
 from starlette.datastructures import FormData
 
-from contracts.errors import Fault
 from gateway.i18n import LANGUAGES, Catalogue
 from gateway.problems import describe_error
 from gateway.web.page import text_in
+from onehall.contracts.errors import Fault
 
 LINKS = ("picture", "video", "attachment")
 SITES = ("wechat", "weibo")

@@ -12,7 +12,6 @@ from fastapi import APIRouter, Depends, Query
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound
 from gateway.files.download import INLINE_TYPES, show
 from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
@@ -23,6 +22,7 @@ from gateway.usecases.bulletin_files import with_urls
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import NotFound
 
 router = APIRouter()
 

@@ -8,8 +8,6 @@ from uuid import UUID
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
 from gateway.pages.bulletins import form as bulletin_form
@@ -17,6 +15,8 @@ from gateway.pages.bulletins.editor import HERE, draft_page
 from gateway.rpc_methods import notify
 from gateway.usecases import bulletin_files
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/department/bulletins/{bulletin:uuid}/files")
 

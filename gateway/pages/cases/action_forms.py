@@ -9,14 +9,14 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile, HistoryEntry
-from contracts.correction_reasons import OTHER, with_reason
-from contracts.questions import Form, conditional_documents
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN
 from gateway.pages.documents.evidence import fetched
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.web.page import text_in
+from onehall.contracts.correction_reasons import OTHER, with_reason
+from onehall.contracts.questions import Form, conditional_documents
 
 ACCEPTING: Final = ("accept", "accept_provisionally", "accept_and_approve")
 REASON: Final = "reason."

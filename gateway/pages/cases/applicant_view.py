@@ -6,7 +6,6 @@ from typing import Any, Final
 
 from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from chassis.util import clock
-from contracts.encounters import tells_opinion
 from gateway.pages.cases import live_updates, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import approval_banner_of
 from gateway.pages.cases.next_step import Shown, next_step
@@ -14,6 +13,7 @@ from gateway.pages.documents.attachments import OPEN
 from gateway.pages.documents.evidence import never_requested
 from gateway.web.appointment_text import event_of
 from gateway.web.page import Page
+from onehall.contracts.encounters import tells_opinion
 
 REDUNDANT_EVENT: Final = "case.closed"
 """An event that is left out of the history on the applicant's page, since the decision before it says the same."""

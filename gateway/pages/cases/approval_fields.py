@@ -10,15 +10,15 @@ from starlette.datastructures import FormData
 
 from chassis.domain import shared_option_lists
 from chassis.domain.case_responses import CaseFile
-from contracts import typed
-from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
-from contracts.questions.question import questions_of
 from gateway.certificates.template_context import granted_in_words
 from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, text_in
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
+from onehall.contracts.questions.question import questions_of
 
 SENT: Final = "_granted"
 """The name of a hidden field. A page that has it asks for everything that the result needs. Its value is `1`, and then

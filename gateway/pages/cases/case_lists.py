@@ -13,9 +13,6 @@ from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.case_responses import CaseList, CaseRow
-from contracts import typed
-from contracts.actors import CHANNELS
-from contracts.errors import InvalidInput
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv, cases_xlsx
@@ -28,6 +25,9 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts import typed
+from onehall.contracts.actors import CHANNELS
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/cases")
 

@@ -8,11 +8,11 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput
 from gateway.certificates.template_context import answer_in_words
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import Page, text_in
+from onehall.contracts.errors import InvalidInput
 
 FIELD: Final = "newer"
 """The name of the field with the officer's choice. At first it is `ask`: then nothing is approved without a choice."""

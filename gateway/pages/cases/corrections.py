@@ -13,8 +13,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile, DraftConflict
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
-from contracts.questions import flatten
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
@@ -40,6 +38,8 @@ from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
+from onehall.contracts.questions import flatten
 
 router = APIRouter(prefix="/cases")
 

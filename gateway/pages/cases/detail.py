@@ -12,7 +12,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile, CaseView
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.certificates.template_context import in_words
 from gateway.pages.cases import (
@@ -42,6 +41,7 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases, rating
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 
 router = APIRouter(prefix="/cases")
 

@@ -7,7 +7,6 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.pages.cases.corrections import FROM_ROW, row_page
 from gateway.pages.documents.attachments import described, is_attached
 from gateway.pages.documents.declarations import declared
@@ -21,6 +20,7 @@ from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import expected_on
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 
 router = APIRouter(prefix="/joint")
 

@@ -11,12 +11,12 @@ from fastapi import APIRouter, Query
 from starlette.responses import Response, StreamingResponse
 from starlette.types import Receive, Scope, Send
 
-from contracts.errors import ServiceError
 from gateway.http.uvicorn_protocol import ENDLESS
 from gateway.live_updates.listeners import Listeners, TooManyListeners
 from gateway.live_updates.streams import SESSION_ENDED, event_stream
 from gateway.rpc_methods import cases
 from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
+from onehall.contracts.errors import ServiceError
 
 router = APIRouter(prefix="/cases")
 

@@ -9,7 +9,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from gateway.files.errors import FileRefused
 from gateway.files.move_between_documents import move
 from gateway.files.service import Files, refusal
@@ -19,6 +18,7 @@ from gateway.pages.cases.refusal_confirmation import note_of_page, reasons_in
 from gateway.pages.documents.attachments import are_refused, refusal_result, save_uploads, url_after_upload
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 
 router = APIRouter(prefix="/cases")
 

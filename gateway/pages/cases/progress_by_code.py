@@ -14,14 +14,14 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseView
 from chassis.util import readable_codes
-from contracts.errors import NotFound, TooManyAttempts
-from contracts.typed import LONGEST_COPY
 from gateway.pages.cases import status_text
 from gateway.pages.ratings import rate_by_code
 from gateway.rpc_methods import cases
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import svg_file
+from onehall.contracts.errors import NotFound, TooManyAttempts
+from onehall.contracts.typed import LONGEST_COPY
 
 router = APIRouter(prefix="/progress")
 codes = APIRouter(prefix="/cases")

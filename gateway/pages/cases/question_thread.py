@@ -7,9 +7,9 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile
-from contracts.files import ANSWER_PHOTO, PICTURES, accepted
 from gateway.pages.documents.attachments import describe_file
 from gateway.web.page import Page, text_in
+from onehall.contracts.files import ANSWER_PHOTO, PICTURES, accepted
 
 REPLY: Final = "reply.text"
 """The name and the id of the box for an answer, also in a correction. No field of an item's form can have it."""

@@ -8,9 +8,9 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile
-from contracts.files import MAX_BYTES, RESULT_DOCUMENT, RESULT_TYPES, accepted
 from gateway.pages.documents.attachments import save_uploads, upload_error_text
 from gateway.web.page import Page
+from onehall.contracts.files import MAX_BYTES, RESULT_DOCUMENT, RESULT_TYPES, accepted
 
 REMOVE: Final = "_remove_result_file"
 """The name of the button that removes the file."""

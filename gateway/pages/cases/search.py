@@ -14,10 +14,10 @@ from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
 from chassis.domain.case_responses import CasesOfPerson
-from contracts import typed
-from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from gateway.usecases import case_search
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts import typed
+from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 
 router = APIRouter(prefix="/work/person")
 

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from chassis.domain.case_responses import CaseFile
-from contracts.errors import SECOND_OFFICER, NotPermitted
 from gateway.i18n import Catalogue
+from onehall.contracts.errors import SECOND_OFFICER, NotPermitted
 
 ANCHOR: Final = "second-officer"
 """The id of the part of the page that shows the request."""

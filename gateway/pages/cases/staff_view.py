@@ -11,8 +11,6 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import CaseFile
-from contracts.files import MEDIA_TYPES, PDF, PICTURES
-from contracts.questions import Form
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
@@ -33,6 +31,8 @@ from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
+from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
+from onehall.contracts.questions import Form
 
 BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
 """The actions that the page's first button can have. It takes the first of them that is possible for the case."""

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from chassis.domain.case_responses import CaseFile, StepRecordView
-from contracts.questions import Form
 from gateway.pages.documents.attachments import describe_file
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.page import Page
+from onehall.contracts.questions import Form
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,8 +14,6 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ServiceUnavailable
-from contracts.regions import area_of
 from gateway.cache import TimedCache
 from gateway.pages.cases import approval_fields, refusal_confirmation
 from gateway.pages.cases.worklist_rows import rows_of
@@ -23,6 +21,8 @@ from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, rating
 from gateway.web.layout import work_badges
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.regions import area_of
 
 router = APIRouter(prefix="/work")
 

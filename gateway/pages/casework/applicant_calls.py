@@ -10,11 +10,11 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.pages.cases.detail import show_page
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 
 router = APIRouter(prefix="/cases")
 

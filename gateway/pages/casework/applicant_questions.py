@@ -9,8 +9,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
-from contracts.files import ANSWER_PHOTO
 from gateway.pages.cases import action_forms, refusal_confirmation
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.question_thread import REPLY
@@ -20,6 +18,8 @@ from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
+from onehall.contracts.files import ANSWER_PHOTO
 
 router = APIRouter(prefix="/cases")
 

@@ -11,7 +11,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile
-from contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
 from gateway.problems import describe_error
@@ -19,6 +18,7 @@ from gateway.rpc_methods import cases
 from gateway.web.appointment_text import SUSPENDED, appointment_of, in_one_line, may_arrange
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
 router = APIRouter(prefix="/cases")
 

@@ -10,15 +10,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile
-from contracts.clock_entries import BY_CLOCK
-from contracts.errors import (
-    ANOTHER_OFFICER,
-    ActionNotAllowed,
-    CaseChanged,
-    CorrectionAlreadyRequested,
-    InvalidInput,
-    NotPermitted,
-)
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
@@ -40,6 +31,15 @@ from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.templates import whose
+from onehall.contracts.clock_entries import BY_CLOCK
+from onehall.contracts.errors import (
+    ANOTHER_OFFICER,
+    ActionNotAllowed,
+    CaseChanged,
+    CorrectionAlreadyRequested,
+    InvalidInput,
+    NotPermitted,
+)
 
 router = APIRouter(prefix="/cases")
 

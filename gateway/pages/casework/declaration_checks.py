@@ -7,7 +7,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.detail import show_page
 from gateway.pages.casework import second_officer_confirmation
@@ -15,6 +14,7 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 router = APIRouter(prefix="/cases")
 

@@ -7,12 +7,12 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, CaseChanged
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.second_officer_panel import ANCHOR
 from gateway.pages.documents import evidence
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged
 
 router = APIRouter(prefix="/cases")
 

@@ -9,8 +9,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from contracts.files import MAX_BYTES, RESULT_TYPES, accepted
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.cases import workflow_steps
 from gateway.pages.cases.step_records import Record, records_of
@@ -20,6 +18,8 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.files import MAX_BYTES, RESULT_TYPES, accepted
 
 router = APIRouter(prefix="/cases")
 

@@ -8,10 +8,10 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed
 from gateway.pages.cases.detail import show_page
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed
 
 router = APIRouter(prefix="/cases")
 

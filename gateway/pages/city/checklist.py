@@ -10,11 +10,11 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 
 log = logging.getLogger(__name__)
 

@@ -11,8 +11,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import directory_errors
-from contracts.city import KINDS, Directory, DirectoryChange, EntryError, InUse, Kind, empty_directory
-from contracts.errors import NotFound, TextChanged
 from gateway import city
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
@@ -21,6 +19,8 @@ from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirma
 from gateway.web.edit_conflicts import MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText, matches
+from onehall.contracts.city import KINDS, Directory, DirectoryChange, EntryError, InUse, Kind, empty_directory
+from onehall.contracts.errors import NotFound, TextChanged
 
 router = APIRouter(prefix="/operator/city")
 

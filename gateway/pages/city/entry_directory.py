@@ -10,10 +10,10 @@ from chassis.domain import service_referrals
 from chassis.domain.opening_hours import format_hours
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from contracts import typed
-from contracts.city import KINDS, CitySource, Kind, office_code
 from gateway.i18n import Catalogue
 from gateway.pages.city.entry_fields import Entry, Field, shipped_of
+from onehall.contracts import typed
+from onehall.contracts.city import KINDS, CitySource, Kind, office_code
 
 _MAX_DERIVED_CODE: Final = 48
 _COUNTY_DIGITS: Final = 6

@@ -11,8 +11,8 @@ from typing import Any, Final, Literal
 from chassis.domain import opening_hours, service_referrals
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from contracts.city import Kind
 from gateway.i18n import Catalogue
+from onehall.contracts.city import Kind
 
 Entry = dict[str, Any]
 

@@ -8,12 +8,12 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput, NotFound, UsernameTaken
 from gateway.pages.auth.password_reset import require_repeated
 from gateway.pages.auth.sign_in import sign_in_with_password
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotFound, UsernameTaken
 
 router = APIRouter(prefix="/first-operator")
 

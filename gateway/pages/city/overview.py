@@ -13,8 +13,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.city import KINDS, CitySource, Site
-from contracts.errors import InvalidInput, TextChanged
 from gateway import city
 from gateway.branding import picture_uploads
 from gateway.branding.current import overrides
@@ -27,6 +25,8 @@ from gateway.rpc_methods import cases
 from gateway.web import form_recovery
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.city import KINDS, CitySource, Site
+from onehall.contracts.errors import InvalidInput, TextChanged
 
 HERE: Final = "/operator/city"
 router = APIRouter(prefix=HERE)

@@ -10,13 +10,13 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import opening_hours
-from contracts import typed
-from contracts.errors import NotFound, TextChanged
 from gateway import city
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts import typed
+from onehall.contracts.errors import NotFound, TextChanged
 
 router = APIRouter(prefix="/operator/city/halls/{code}/lines")
 

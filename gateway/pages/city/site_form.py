@@ -7,9 +7,9 @@ from typing import Any, Final, cast
 
 from chassis.domain import site_colour
 from chassis.domain.directory_errors import message_of
-from contracts.city import Site, Text
-from contracts.errors import Fault
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
+from onehall.contracts.city import Site, Text
+from onehall.contracts.errors import Fault
 
 TEXTS: Final = ("name", "place_name", "phone_hours", "owner", "privacy_controller", "privacy_contact", "privacy_notice")
 """The settings that have a field for each language."""

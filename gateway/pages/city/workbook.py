@@ -16,9 +16,6 @@ from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
-from contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
-from contracts.responses.staff_import import StaffImportResult, StaffRow
 from gateway import city
 from gateway.city_workbook import importer, sandbox_tasks
 from gateway.city_workbook.importer import Review
@@ -31,6 +28,9 @@ from gateway.pages.account.security import Owner
 from gateway.rpc_methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
+from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow
 
 HERE: Final = "/operator/city/workbook"
 PREVIEW_SECONDS: Final = 3_600

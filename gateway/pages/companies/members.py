@@ -8,8 +8,6 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.responses.companies import HANDLER, MAX_ITEMS
 from gateway.auth.sessions import ACTING_COOKIES
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries
@@ -18,6 +16,8 @@ from gateway.rpc_methods import identity
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.companies import HANDLER, MAX_ITEMS
 
 router = APIRouter(prefix=PATH + "/{membership:code}")
 

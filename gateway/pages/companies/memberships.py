@@ -8,12 +8,12 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, StepUpRequired
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity, notify
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
+from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable, StepUpRequired
 
 PATH: Final = "/account/companies"
 router = APIRouter(prefix=PATH)

@@ -21,16 +21,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseView
-from contracts.errors import (
-    DraftChanged,
-    InvalidInput,
-    ItemVersionOutdated,
-    NotFiledHere,
-    NotFound,
-    ServiceError,
-    TooManyDrafts,
-)
-from contracts.questions import Form, conditional_documents
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
@@ -60,6 +50,16 @@ from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import (
+    DraftChanged,
+    InvalidInput,
+    ItemVersionOutdated,
+    NotFiledHere,
+    NotFound,
+    ServiceError,
+    TooManyDrafts,
+)
+from onehall.contracts.questions import Form, conditional_documents
 
 log = logging.getLogger(__name__)
 router = APIRouter()

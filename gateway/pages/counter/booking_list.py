@@ -5,16 +5,16 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts import typed
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD
-from contracts.responses.queue_tickets import TicketView
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
 from gateway.rpc_methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts import typed
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD
+from onehall.contracts.responses.queue_tickets import TicketView
 
 router = APIRouter(prefix="/hall/bookings")
 

@@ -9,9 +9,9 @@ from typing import Final, NamedTuple
 from fastapi import Request
 
 from chassis.util import clock
-from contracts import identity_documents, typed
-from contracts.id_numbers import as_typed, is_id_number
 from gateway.auth.sessions import Visitor
+from onehall.contracts import identity_documents, typed
+from onehall.contracts.id_numbers import as_typed, is_id_number
 
 MAX_READING: Final = 200
 _VALID_SECONDS: Final = 600

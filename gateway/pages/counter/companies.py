@@ -7,13 +7,13 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotPermitted
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.companies.memberships import errors_of
 from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotPermitted
 
 router = APIRouter(prefix="/companies")
 

@@ -6,9 +6,9 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 
 router = APIRouter(prefix="/hall/assurance")
 

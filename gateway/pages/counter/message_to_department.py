@@ -11,7 +11,6 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback.message_form import KINDS, departments_of, question_about
 from gateway.problems import describe_error
@@ -20,6 +19,7 @@ from gateway.usecases.message_routing import find_target
 from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 
 router = APIRouter(prefix="/message")
 

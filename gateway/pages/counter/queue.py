@@ -11,9 +11,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts import typed
-from contracts.city import Hall
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, ServiceError, ServiceUnavailable
 from gateway import city
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import TICKET
@@ -24,6 +21,16 @@ from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.redirects import local_path
+from onehall.contracts import typed
+from onehall.contracts.city import Hall
+from onehall.contracts.errors import (
+    ActionNotAllowed,
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    ServiceError,
+    ServiceUnavailable,
+)
 
 log = logging.getLogger(__name__)
 URL: Final = "/hall/queue"

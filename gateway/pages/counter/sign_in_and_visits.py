@@ -10,14 +10,6 @@ from fastapi import APIRouter, HTTPException, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import (
-    InvalidInput,
-    NotFound,
-    NotPermitted,
-    ServiceUnavailable,
-    SessionEnded,
-    TooManyAttempts,
-)
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor, delete_session_cookies
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
@@ -32,6 +24,14 @@ from gateway.web import form_recovery
 from gateway.web.error_handlers import on_error
 from gateway.web.page import Page, SignInNeeded, ThisPage, text_in
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
+from onehall.contracts.errors import (
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    ServiceUnavailable,
+    SessionEnded,
+    TooManyAttempts,
+)
 
 router = APIRouter(prefix="/hall")
 

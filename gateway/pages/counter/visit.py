@@ -9,7 +9,6 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.catalogue_cache import Cards, ItemSearch
@@ -21,6 +20,7 @@ from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

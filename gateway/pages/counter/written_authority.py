@@ -9,7 +9,6 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.counter.act_as_clerk import clerk_of
@@ -17,6 +16,7 @@ from gateway.pages.counter.visit import START, without_visit
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
 
 router = APIRouter(prefix="/authority")
 

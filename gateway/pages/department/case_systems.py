@@ -8,11 +8,11 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/work/systems")
 

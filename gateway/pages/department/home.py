@@ -9,10 +9,10 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotPermitted
-from contracts.filters import ANY
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.filters import ANY
 
 router = APIRouter(prefix="/department")
 

@@ -9,12 +9,12 @@ from urllib.parse import quote, urlencode
 from fastapi import APIRouter, HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
-from contracts.responses.item_editing import Status
-from contracts.responses.item_opening import State
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.responses.item_editing import Status
+from onehall.contracts.responses.item_opening import State
 
 HERE: Final = "/department/items"
 router = APIRouter(prefix=HERE)

@@ -11,7 +11,6 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.errors import InvalidInput, NotFound
 from gateway import letters
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
@@ -20,6 +19,7 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import notify
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotFound
 
 router = APIRouter(prefix="/department/letters")
 

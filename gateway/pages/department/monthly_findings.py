@@ -12,7 +12,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput, ServiceUnavailable
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.i18n import Catalogue
@@ -23,6 +22,7 @@ from gateway.usecases.monthly_findings import DESCRIPTION, Finding, list_finding
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 router = APIRouter(prefix="/work/mend")
 

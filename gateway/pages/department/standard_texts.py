@@ -14,7 +14,6 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 from gateway.catalogue_cache import ItemSearch
 from gateway.i18n import LANGUAGES
 from gateway.problems import describe_error, problem_of
@@ -24,6 +23,7 @@ from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 
 router = APIRouter(prefix="/department/texts")
 

@@ -11,7 +11,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from contracts.errors import InvalidInput
 from gateway.exports.statistics import cases_xlsx
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
@@ -22,6 +21,7 @@ from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput
 
 router = APIRouter(prefix="/work/statistics")
 

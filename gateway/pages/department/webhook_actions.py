@@ -8,9 +8,9 @@ from contextlib import suppress
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import DeliveryNotFailed, WebhookJustResumed
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage, text_in
+from onehall.contracts.errors import DeliveryNotFailed, WebhookJustResumed
 
 router = APIRouter(prefix="/department/subscriptions/{name:code}")
 

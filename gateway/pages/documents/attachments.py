@@ -14,9 +14,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
-from contracts.questions import conditional_documents
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
@@ -29,6 +26,9 @@ from gateway.rpc_methods import cases
 from gateway.web import form_recovery
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import MandateChanged, Page, ThisPage
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
+from onehall.contracts.questions import conditional_documents
 
 router = APIRouter()
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
-from contracts.files import MAX_BYTES, accepted
 from gateway.files.download import INLINE_TYPES, show
 from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
@@ -17,6 +15,8 @@ from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.files import MAX_BYTES, accepted
 
 router = APIRouter()
 

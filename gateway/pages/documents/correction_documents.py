@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.domain.case_responses import CaseFile, DocumentView
-from contracts.questions import conditional_documents
+from onehall.contracts.questions import conditional_documents
 
 
 def with_answers(file: CaseFile, answers: Mapping[str, Any]) -> tuple[CaseFile, set[str]]:

@@ -13,7 +13,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile, DocumentsView, HistoryEntry
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
 from gateway.pages.documents import evidence_comparison
@@ -23,6 +22,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of, why_unused
 from gateway.web.dates import is_day, last_day
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 
 on_case = APIRouter(prefix="/cases")
 own = APIRouter(prefix="/account/evidence")

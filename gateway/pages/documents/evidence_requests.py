@@ -10,13 +10,13 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from gateway.i18n import Catalogue
 from gateway.pages.documents.evidence import due_on, key_label
 from gateway.pages.forms.fields import Choice, Field, Section
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 
 router = APIRouter(prefix="/work/evidence")
 

@@ -15,9 +15,6 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import JSONResponse, Response
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, SessionEnded
-from contracts.files import ANSWER_PHOTO, PICTURES
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
@@ -27,6 +24,9 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.phone_upload_tokens import UploadTicket, checksum_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded
+from onehall.contracts.files import ANSWER_PHOTO, PICTURES
 
 router = APIRouter(prefix="/bring")
 

@@ -8,8 +8,6 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from contracts.errors import NotFound
-from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.files import download
 from gateway.files.errors import FileRefused
 from gateway.files.images import pdf_page_images, thumbnails
@@ -19,6 +17,8 @@ from gateway.files.service import refusal
 from gateway.files.store import FileStore
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import NotFound
+from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 router = APIRouter(prefix="/documents")
 

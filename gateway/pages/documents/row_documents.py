@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.questions import Form, conditional_documents
-from contracts.questions.form import Row
 from gateway.masking import is_identifier
+from onehall.contracts.questions import Form, conditional_documents
+from onehall.contracts.questions.form import Row
 
 
 def rows_of_documents(item: dict[str, Any], answers: Mapping[str, Any]) -> dict[str, Row]:

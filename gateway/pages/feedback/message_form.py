@@ -11,7 +11,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from gateway import city
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
@@ -21,6 +20,7 @@ from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.csrf_and_security_headers import WITH_POSITION
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 
 router = APIRouter(prefix="/messages/new")
 

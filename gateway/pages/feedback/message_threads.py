@@ -11,7 +11,6 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
 from gateway.pages.cases.refusal_confirmation import with_standard_text
 from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
@@ -20,6 +19,7 @@ from gateway.rpc_methods import cases, rating
 from gateway.usecases.message_routing import find_department
 from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
 
 own = APIRouter(prefix="/messages")
 work = APIRouter(prefix="/work/messages")

@@ -11,7 +11,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import Fault, InvalidInput
 from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
 from gateway.exports.statistics.queries import LISTS, PublicStatistics, load, share
@@ -21,6 +20,7 @@ from gateway.pages.home.index import Part
 from gateway.problems import describe_error
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import Fault, InvalidInput
 
 router = APIRouter()
 

@@ -10,7 +10,6 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
 from gateway.pages.ratings.rating_form import (
     RATER,
     RATER_SECONDS,
@@ -25,6 +24,7 @@ from gateway.rpc_methods import cases, rating
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
 
 router = APIRouter()
 

@@ -9,12 +9,12 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from gateway.input_limits import MAX_TEXT
 from gateway.problems import describe_error
 from gateway.rpc_methods import rating
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 
 router = APIRouter(prefix="/work/rectifications")
 of_case = APIRouter(prefix="/cases")

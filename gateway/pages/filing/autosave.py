@@ -10,7 +10,6 @@ from starlette.datastructures import FormData
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
 from chassis.domain.case_responses import SavedDraft
-from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.fields import as_posted
@@ -20,6 +19,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.form_recovery import OPENER
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import NotFound, TooManyDrafts
 
 router = APIRouter(prefix="/drafts")
 

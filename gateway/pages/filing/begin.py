@@ -14,7 +14,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired, TooManyDrafts
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
@@ -29,6 +28,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_draft
 from gateway.web.dates import is_day
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired, TooManyDrafts
 
 router = APIRouter(prefix="/items")
 

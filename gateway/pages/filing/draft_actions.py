@@ -7,11 +7,11 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import NotFound
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import NotFound
 
 router = APIRouter(prefix="/drafts")
 

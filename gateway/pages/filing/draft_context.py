@@ -10,8 +10,6 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.case_responses import DraftFile, DraftView
-from contracts.errors import Fault, ItemNotOnline, NotFound
-from contracts.questions import Form
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.forms.fields import Field, shown_value
@@ -21,6 +19,8 @@ from gateway.rpc_methods import cases
 from gateway.usecases.prefill import source_of
 from gateway.web.edit_conflicts import checksums_of
 from gateway.web.page import Page
+from onehall.contracts.errors import Fault, ItemNotOnline, NotFound
+from onehall.contracts.questions import Form
 
 NOT_BEGUN, UNDER_WAY, DONE, WRONG, OPTIONAL, READY = "not-begun", "under-way", "done", "wrong", "optional", "ready"
 """The states in which a task on the list of steps can be. `OPTIONAL` means that the task has no answers yet, and does

@@ -11,14 +11,14 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.case_responses import DraftRow
-from contracts.errors import InvalidInput
-from contracts.identity_documents import ID_NUMBER
 from gateway.pages.forms.fields import Field, build_field
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import source_of
 from gateway.web.page import Page
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.identity_documents import ID_NUMBER
 
 DESPITE: Final = "despite"
 """The name of the button with which people begin a form although they do not meet a condition."""

@@ -11,8 +11,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile, SavedDraft
-from contracts.errors import NotFound, TooManyDrafts
-from contracts.questions import conditional_documents
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
@@ -29,6 +27,8 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.edit_conflicts import show_unsaved
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import NotFound, TooManyDrafts
+from onehall.contracts.questions import conditional_documents
 
 router = APIRouter(prefix="/drafts")
 

@@ -18,8 +18,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import SavedDraft
-from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
-from contracts.questions import Form
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
 from gateway.pages.filing.autosave import revision_in, save_draft
@@ -33,6 +31,8 @@ from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
+from onehall.contracts.questions import Form
 
 router = APIRouter()
 

@@ -13,7 +13,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of
@@ -21,6 +20,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import id_number_of
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 
 router = APIRouter(prefix="/drafts")
 

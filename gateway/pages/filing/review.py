@@ -17,7 +17,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftConflict
-from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.cases.staff_view import answers_in_words
@@ -46,6 +45,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options
 from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
 
 router = APIRouter(prefix="/drafts")
 

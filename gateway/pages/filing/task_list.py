@@ -11,11 +11,11 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftView
-from contracts.questions import Form
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
 from gateway.pages.filing.quick_filing import is_confirmable
 from gateway.pages.forms.fields import shown_value
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.questions import Form
 
 router = APIRouter(prefix="/drafts")
 

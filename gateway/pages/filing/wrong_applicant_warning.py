@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts import typed_forms
-from contracts.identity_documents import recognized
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.forms.plausibility import checksum_of
 from gateway.web.page import Page
+from onehall.contracts import typed_forms
+from onehall.contracts.identity_documents import recognized
 
 
 def id_number_warnings(

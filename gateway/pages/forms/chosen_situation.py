@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 
 from starlette.datastructures import ImmutableMultiDict
 
-from contracts.questions import Condition, Form, Question, conditional_documents, decimals
 from gateway.web.page import Page
+from onehall.contracts.questions import Condition, Form, Question, conditional_documents, decimals
 
 PREFIX: Final = "_if."
 """Begins the name of a chosen answer in a query or a posted form."""

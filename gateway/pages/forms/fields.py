@@ -10,12 +10,12 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
-from contracts.questions import Kind, decimals, kind_of
-from contracts.questions.question import DECIMALS, ONE_LINE
-from contracts.typed_forms import as_meant
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier
 from gateway.pages.forms.formulas import Formula
+from onehall.contracts.questions import Kind, decimals, kind_of
+from onehall.contracts.questions.question import DECIMALS, ONE_LINE
+from onehall.contracts.typed_forms import as_meant
 
 LIST_FROM = 8
 """The number of choices from which on a field is a drop-down list. With fewer choices, all are shown at once."""

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, TypedDict
 
-from contracts.questions import Form, cell_key, decimals
+from onehall.contracts.questions import Form, cell_key, decimals
 
 
 class Operand(TypedDict):

@@ -13,12 +13,12 @@ from urllib.parse import parse_qs, urlencode
 from fastapi import HTTPException
 from starlette.datastructures import FormData
 
-from contracts.questions import MAX_ROWS, Form
 from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import as_posted, value_of
 from gateway.pages.forms.repeating_groups import ADD, OPEN, REMOVE, changes_in, is_row, row_of, with_changes
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.web.confirm_page import fields_of
+from onehall.contracts.questions import MAX_ROWS, Form
 
 ROW_CHANGES: Final = "_row_changes"
 """The name of the hidden field with `FilledForm.row_changes`."""

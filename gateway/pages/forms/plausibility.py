@@ -10,8 +10,8 @@ import zlib
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.doubts import Doubt, find_doubts
 from gateway.i18n import Catalogue
+from onehall.contracts.doubts import Doubt, find_doubts
 
 SEEN_WARNINGS: Final = "_told"
 """The name of the hidden fields with the checksums of all warnings that a page has shown."""

@@ -13,9 +13,9 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from contracts.questions import ROW_ID, Form, flatten, unflatten
 from gateway.pages.forms.fields import Field, ListedRow, RowList, Section, value_of
 from gateway.pages.forms.schema_form import ASKED, FilledForm
+from onehall.contracts.questions import ROW_ID, Form, flatten, unflatten
 
 ADD: Final = "_add_row"
 OPEN: Final = "_open_row"

@@ -13,14 +13,14 @@ from itertools import groupby, takewhile
 from typing import Any
 
 from chassis.domain.case_responses import DraftConflict
-from contracts.errors import Fault
-from contracts.questions import Condition, Form, flatten
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
 from gateway.pages.forms.fields import Field, Section, build_field, posted_values, value_of
 from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
 from gateway.problems import describe_error
+from onehall.contracts.errors import Fault
+from onehall.contracts.questions import Condition, Form, flatten
 
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can

@@ -8,8 +8,6 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ActionNotAllowed, InvalidInput
-from contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail
 from gateway import city
 from gateway.pages.halls.calendar_file import calendar_file
 from gateway.rpc_methods import cases, identity
@@ -17,6 +15,8 @@ from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail
 
 router = APIRouter()
 

@@ -8,8 +8,8 @@ from datetime import date, datetime, time, timedelta
 from chassis.domain.calendar_days import ListedCalendar
 from chassis.domain.opening_hours import Status, format_times, times_on
 from chassis.domain.working_days import day_of
-from contracts.city import OpeningHours
 from gateway.i18n import Catalogue
+from onehall.contracts.city import OpeningHours
 
 
 @dataclass(frozen=True, slots=True)

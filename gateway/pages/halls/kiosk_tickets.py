@@ -12,14 +12,14 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.actors import TICKETS_SCOPE, Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, ServiceError
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.actors import TICKETS_SCOPE, Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, ServiceError
 
 router = APIRouter()
 

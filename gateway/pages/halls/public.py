@@ -10,9 +10,6 @@ from starlette.responses import Response
 
 from chassis.domain.opening_hours import format_clauses
 from chassis.domain.working_days import day_of
-from contracts.city import Hall
-from contracts.errors import ServiceUnavailable
-from contracts.responses.hall_board import HallWaits
 from gateway import city
 from gateway.cache import TimedCache
 from gateway.pages.halls.hours_text import days_text, status_text
@@ -20,6 +17,9 @@ from gateway.rpc_methods import cases
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches
+from onehall.contracts.city import Hall
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.responses.hall_board import HallWaits
 
 router = APIRouter(prefix="/halls")
 

@@ -13,8 +13,6 @@ from fastapi.exceptions import RequestValidationError
 from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
-from contracts.typed import case_number, is_case_number
 from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
@@ -23,6 +21,8 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
 from gateway.web.static_files import CACHE_FOR_A_YEAR
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.typed import case_number, is_case_number
 
 router = APIRouter()
 

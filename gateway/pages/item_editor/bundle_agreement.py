@@ -5,11 +5,11 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, TextChanged
-from contracts.responses.item_review import MAX_REASON
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, TextChanged
+from onehall.contracts.responses.item_review import MAX_REASON
 
 router = APIRouter(prefix="/department/items/{code:code}/agreement")
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any, Final
 
-from contracts.questions import conditional_documents
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+from onehall.contracts.questions import conditional_documents
 
 Questions = dict[str, dict[str, Any]]
 

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.questions import Document, Form, Question
-from contracts.questions.conditions import Condition
-from contracts.questions.question import questions_of
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
+from onehall.contracts.questions import Document, Form, Question
+from onehall.contracts.questions.conditions import Condition
+from onehall.contracts.questions.question import questions_of
 
 Description = Mapping[str, Any]
 

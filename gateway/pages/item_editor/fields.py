@@ -9,8 +9,8 @@ from typing import Any, Final, Literal
 
 import yaml
 
-from contracts.responses.item_editing import ItemDraft, new_code
 from gateway.i18n import DEFAULT, Catalogue
+from onehall.contracts.responses.item_editing import ItemDraft, new_code
 
 Path = tuple[str | int, ...]
 Kind = Literal["text", "long", "plain", "number", "date", "flag", "select", "checks", "lines"]

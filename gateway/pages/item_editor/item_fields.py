@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, Final
 
-from contracts.questions.company import company_answers
 from gateway.pages.item_editor import conditions
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+from onehall.contracts.questions.company import company_answers
 
 STANDARD_ANSWERS: Final = ("full_name", "id_document", "id_number")
 

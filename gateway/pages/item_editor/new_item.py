@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput
-from contracts.responses.item_editing import BUNDLE
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.responses.item_editing import BUNDLE
 
 router = APIRouter(prefix="/department/items/new")
 

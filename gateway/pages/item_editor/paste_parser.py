@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from difflib import SequenceMatcher
 from typing import Any, Final
 
-from contracts.responses.item_editing import new_code
 from gateway.pages.item_editor.fields import chinese, reworded
+from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"
 _NUMBERING: Final = re.compile(

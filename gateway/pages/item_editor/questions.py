@@ -7,10 +7,10 @@ from functools import partial
 from itertools import count
 from typing import Any, Final
 
-from contracts.questions.company import COMPANY_ANSWERS
 from gateway.pages.item_editor import conditions, paste_parser, question_fields, router_factory
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+from onehall.contracts.questions.company import COMPANY_ANSWERS
 
 GROUPS: Final = {
     "family": "【家庭成员】\n家庭成员（表格）：□姓名□与申请人的关系：配偶、子女、父母、其他□身份证号码",

@@ -9,12 +9,12 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, TextChanged
-from contracts.responses.item_review import MAX_REASON, Comparison, Names
 from gateway.pages.item_editor.diff import Change, list_changes, list_dropped_checks, list_new_data
 from gateway.pages.item_editor.router_factory import url_of_field
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, TextChanged
+from onehall.contracts.responses.item_review import MAX_REASON, Comparison, Names
 
 router = APIRouter(prefix="/department/items/{code:code}/review")
 

@@ -12,12 +12,12 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, NotPermitted, TextChanged
-from contracts.responses.item_editing import ItemDraft
 from gateway.pages.item_editor.fields import Card, Editing, Refused, chinese
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
+from onehall.contracts.responses.item_editing import ItemDraft
 
 Cards = Callable[[Editing], Sequence[Card]]
 

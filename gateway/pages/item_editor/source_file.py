@@ -9,8 +9,6 @@ import yaml
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, TextChanged
-from contracts.responses.item_editing import MAX_BYTES
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
 from gateway.pages.item_editor import router_factory
@@ -20,6 +18,8 @@ from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.download_fallback import require_saving
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import InvalidInput, TextChanged
+from onehall.contracts.responses.item_editing import MAX_BYTES
 
 router = APIRouter(prefix="/department/items/{code:code}")
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, TextChanged
 from gateway.pages.item_editor.diff import list_changes
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, TextChanged
 
 router = APIRouter(prefix="/department/items/{code:code}")
 

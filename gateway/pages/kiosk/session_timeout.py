@@ -8,7 +8,6 @@ from typing import Final
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ServiceUnavailable
 from gateway.auth.sessions import KIOSK, KIOSK_COOKIES
 from gateway.http.head_requests import is_head
 from gateway.problems import CROSS_SITE
@@ -18,6 +17,7 @@ from gateway.web.error_handlers import error_response
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
 from gateway.web.kiosk_redirects import Next, page_at_kiosk
 from gateway.web.page import ThisPage
+from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 

@@ -12,12 +12,12 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import KIOSK, KIOSK_CODE
 from gateway.masking import mask
 from gateway.rpc_methods import identity
 from gateway.web.kiosk_redirects import Next, page_at_kiosk, sign_in_for
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 
 router = APIRouter(prefix="/kiosk/sign-in")
 

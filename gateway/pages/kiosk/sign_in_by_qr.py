@@ -10,7 +10,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import ServiceUnavailable
 from gateway.auth.sessions import KIOSK, KIOSK_WAIT
 from gateway.pages.kiosk.start import name_of
 from gateway.rpc_methods import identity
@@ -18,6 +17,7 @@ from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.kiosk_redirects import page_at_kiosk
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import ServiceUnavailable
 
 router = APIRouter(prefix="/kiosk")
 

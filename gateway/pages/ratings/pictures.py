@@ -9,8 +9,6 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, TooManyAttempts
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
 from gateway.input_limits import MAX_PICTURES
@@ -19,6 +17,8 @@ from gateway.rpc_methods import rating
 from gateway.usecases import feedback_pictures
 from gateway.web import form_recovery
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, TooManyAttempts
 
 router = APIRouter(prefix="/pictures")
 

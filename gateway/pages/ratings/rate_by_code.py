@@ -12,8 +12,6 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from contracts.errors import CaseAlreadyRated, Fault, NotFound, TooManyAttempts
-from contracts.typed import LONGEST_COPY
 from gateway.pages.ratings.rating_form import (
     SCORES,
     RatingInput,
@@ -27,6 +25,8 @@ from gateway.rpc_methods import cases, rating
 from gateway.usecases.feedback_pictures import data_url
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, TooManyAttempts
+from onehall.contracts.typed import LONGEST_COPY
 
 router = APIRouter(prefix="/rate")
 

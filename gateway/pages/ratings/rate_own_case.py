@@ -7,10 +7,10 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Path, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
 from gateway.pages.ratings.rating_form import RatingInput, closing_in, form_page, origin_of, thanks, unavailable_page
 from gateway.rpc_methods import cases, rating
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
 
 router = APIRouter(prefix="/cases/{number:code}")
 

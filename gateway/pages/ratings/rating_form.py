@@ -12,15 +12,15 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from chassis.domain.case_responses import CaseFile
-from contracts.actors import Actor
-from contracts.encounters import CLOSING, is_encounter
-from contracts.errors import Fault
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.auth.sessions import CLERK
 from gateway.input_limits import MAX_COMMENT, MAX_WINDOW
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error
 from gateway.web.page import Page, text_in
+from onehall.contracts.actors import Actor
+from onehall.contracts.encounters import CLOSING, is_encounter
+from onehall.contracts.errors import Fault
 
 SCORES: Final = ("5", "4", "3", "2", "1")
 COMPLAINING, PRAISING = ("1", "2", "3"), ("3", "4", "5")

@@ -8,7 +8,6 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.certificates.template_context import granted_in_words, stated_in_words
@@ -21,6 +20,7 @@ from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, r
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 router = APIRouter(prefix="/cases")
 

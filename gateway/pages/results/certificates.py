@@ -13,12 +13,12 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
 from gateway.certificates.template_context import granted_in_words, stated_in_words
 from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
 
 router = APIRouter(prefix="/certificates")
 

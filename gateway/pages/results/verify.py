@@ -6,12 +6,12 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from contracts.errors import NotFound, TooManyAttempts
-from contracts.typed import LONGEST_COPY
 from gateway.certificates.template_context import in_words
 from gateway.i18n import LANGUAGES
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import NotFound, TooManyAttempts
+from onehall.contracts.typed import LONGEST_COPY
 
 router = APIRouter(prefix="/verify")
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import cache
 from typing import Final, NamedTuple
 
-from contracts.actors import Actor
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, Channel
 from gateway.auth.sessions import Visitor
+from onehall.contracts.actors import Actor
 
 COUNTER: Final = "/hall/"
 GUIDE: Final = "/help/staff"

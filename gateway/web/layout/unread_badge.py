@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, Final
 from starlette.responses import Response
 
 from chassis.util import clock
-from contracts.errors import ServiceError
 from gateway.auth.channels import APP_CHANNEL, WEB_CHANNEL
 from gateway.auth.sessions import UNREAD
 from gateway.rpc_methods import notify
+from onehall.contracts.errors import ServiceError
 
 if TYPE_CHECKING:
     from gateway.web.page import Page

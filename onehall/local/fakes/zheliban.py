@@ -14,7 +14,7 @@ from email.utils import parsedate_to_datetime
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.id_numbers import with_check_digit
 from onehall.local.fakes.external_logins import Request, Response, page, redirect
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from services.identity.demo_external_logins import ACCESS_KEY, APP_ID, SECRET_KEY

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.domain.case_responses import CaseView
-from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from services.cases.casework import dependent_parts
 from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders

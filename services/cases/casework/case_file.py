@@ -18,10 +18,10 @@ from chassis.domain.case_responses import (
     StepRecordList,
     StepsView,
 )
-from contracts import access
-from contracts.actors import Actor
-from contracts.doubts import find_doubts
-from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.doubts import find_doubts
+from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from services.cases.casework import joint_case_file
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of

@@ -11,7 +11,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import replace
 
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.cases.core.case_creation import file_case
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import access_log
 from services.cases.core.joint_parts import domain, store

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from contracts.envelope import Envelope
-from contracts.events import CaseRated, CaseRatingChanged, RatingChanged, RatingGiven
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseRated, CaseRatingChanged, RatingChanged, RatingGiven
 from services.cases.core import store
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.transaction import Transaction

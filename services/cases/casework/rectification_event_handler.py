@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from contracts.actors import STAFF_ROLES, SYSTEM_SUBJECT, Actor
-from contracts.envelope import Envelope
-from contracts.events import RectificationClosed, RectificationEvent, RectificationOpened
-from contracts.events.rectifications import HISTORY_OF
+from onehall.contracts.actors import STAFF_ROLES, SYSTEM_SUBJECT, Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import RectificationClosed, RectificationEvent, RectificationOpened
+from onehall.contracts.events.rectifications import HISTORY_OF
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.core import store
 from services.cases.core.locking_and_history import add_history_entry, require_case

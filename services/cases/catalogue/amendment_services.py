@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from typing import Final, TypedDict
 
-from contracts.regions import nearest
+from onehall.contracts.regions import nearest
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 

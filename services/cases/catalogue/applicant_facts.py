@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.countries import MAINLAND
-from contracts.identity_documents import birth_date, recognized
+from onehall.contracts.countries import MAINLAND
+from onehall.contracts.identity_documents import birth_date, recognized
 
 MARK: Final = "x-known"
 

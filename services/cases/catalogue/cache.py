@@ -12,7 +12,7 @@ from chassis.db.database import Database, Session
 from chassis.domain import shared_option_lists
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.cases.catalogue import option_list_store, publishing, store, yaml_loader
 from services.cases.catalogue.blank_forms import load_blank_forms
 from services.cases.catalogue.cooperative_yield import sliced

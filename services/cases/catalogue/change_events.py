@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.events import ItemChanged
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import ItemChanged
 from services.cases.catalogue import store
 from services.cases.catalogue.in_memory import WITHDRAWN
 from services.cases.catalogue.rules_without_wording import rules_of

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
-from contracts.regions import nearest
+from onehall.contracts.regions import nearest
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 
 RegionName = Callable[[str], dict[str, str]]

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
-from contracts.id_numbers import id_number
+from onehall.contracts.id_numbers import id_number
 from services.cases.rules import validation
 from services.cases.rules.evidence_comparison import Method
 

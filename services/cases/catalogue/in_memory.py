@@ -14,8 +14,8 @@ from types import MappingProxyType
 from typing import Any
 
 from chassis.domain.service_referrals import ServiceReferral
-from contracts.city import ListEntry
-from contracts.errors import ItemNotOnline, NotFound
+from onehall.contracts.city import ListEntry
+from onehall.contracts.errors import ItemNotOnline, NotFound
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.popularity_estimate import need_of, rarity_of

@@ -155,7 +155,7 @@ properties:
           additionalProperties: {type: string}
         # working days that the source has to answer; three unless it says so
         answer_days: {type: integer, minimum: 1, maximum: 30}
-        # what its files may be (contracts/files.py), pdf, jpeg and png unless it says so; and how many
+        # what its files may be (onehall/contracts/files.py), pdf, jpeg and png unless it says so; and how many
         accept: {type: array, minItems: 1, uniqueItems: true, items: {enum: [pdf, jpeg, png, docx, ofd]}}
         files: {type: integer, minimum: 1, maximum: 30}
         # how large one may be; 20 unless it says less
@@ -327,7 +327,7 @@ properties:
         - {required: [field, age]}
         - {required: [holds], not: {required: [field]}}
         - {required: [lacks], not: {required: [field]}}
-  # whom the form asks about: who fills it in is asked about answers that cannot be true (contracts/doubts)
+  # whom the form asks about: who fills it in is asked about answers that cannot be true (onehall/contracts/doubts)
   persons:
     type: object
     minProperties: 1
@@ -548,7 +548,7 @@ $defs:
       type: {enum: [string, integer, boolean, array]}
       items: {type: object, if: {required: [enum]}, else: {$ref: "#/$defs/row"}}
       maxItems: {type: integer, minimum: 1, maximum: 200}
-      # only for the kinds that JSON Schema has no keyword for (contracts/questions)
+      # only for the kinds that JSON Schema has no keyword for (onehall/contracts/questions)
       x-kind: {enum: [amount, decimal, day-time, rows]}
       x-row-title: {$ref: "#/$defs/languages"}
       # of an amount or a decimal: its decimal places (2 by default), its limits and its unit

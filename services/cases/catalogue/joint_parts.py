@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from contracts.questions import Condition, Form
+from onehall.contracts.questions import Condition, Form
 
 
 @dataclass(frozen=True, slots=True)

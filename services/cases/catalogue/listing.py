@@ -10,9 +10,9 @@ from weakref import WeakKeyDictionary
 from chassis.domain.places import UNKNOWN
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util.pagination import decode, invalid_cursor, page, require_limit
-from contracts.city import Directory, empty_directory
-from contracts.errors import InvalidInput
-from contracts.regions import nearest
+from onehall.contracts.city import Directory, empty_directory
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.regions import nearest
 from services.cases.catalogue.district_selection import RegionName, candidates, short_names
 from services.cases.catalogue.in_memory import Catalogue, Filter, Search, ServiceItem
 from services.cases.catalogue.item_grouping import AUDIENCES, Folding, Selection

@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.builtin_option_lists import SHIPPED
-from contracts.city import ListEntry
+from onehall.contracts.city import ListEntry
 from services.cases.catalogue import store
 
 MAX_BYTES: Final = 5_000_000

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from contracts.questions import kind_of
+from onehall.contracts.questions import kind_of
 
 NUMBER: Final = "x-number"
 """The keyword of a field that the platform fills with the next number. Its value says how numbers look."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.questions.decimals import unit_of
-from contracts.questions.question import DECIMALS
+from onehall.contracts.questions.decimals import unit_of
+from onehall.contracts.questions.question import DECIMALS
 
 _LANGUAGES: Final = frozenset({"zh-Hans", "zh-Hant", "en"})
 

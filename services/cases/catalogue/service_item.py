@@ -8,8 +8,8 @@ from functools import cached_property
 from typing import Any
 
 from chassis.domain import department_codes
-from contracts.files import DEFAULT_TYPES, takes_pictures
-from contracts.questions import Document, Form
+from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
+from onehall.contracts.questions import Document, Form
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rules_without_wording import rules_of

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
-from contracts.city import Text
+from onehall.contracts.city import Text
 from services.cases.catalogue import document_kinds, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

@@ -16,8 +16,8 @@ from sqlalchemy import text
 from chassis.db.database import Database, Session
 from chassis.domain import city_replica
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.city import City
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.city import City
 
 REPEAT_AFTER: Final = timedelta(days=1)
 """An unchanged city is announced again after this time, in case a service has missed it: a replica of release 0.4

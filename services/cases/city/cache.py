@@ -12,7 +12,7 @@ from datetime import date
 from chassis.db.database import Database, Session
 from chassis.domain import service_referrals
 from chassis.util import clock
-from contracts.city import City
+from onehall.contracts.city import City
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory, store, translations

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from contracts.regions import is_within
+from onehall.contracts.regions import is_within
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city.cross_region.city_directory import Places
 

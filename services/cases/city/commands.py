@@ -9,8 +9,17 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.db import change_log, feature_gates
-from contracts.city import KINDS, ChangeResult, Directory, DirectoryChange, EntryDifference, EntryError, InUse, Site
-from contracts.errors import Fault, InvalidInput, TextChanged
+from onehall.contracts.city import (
+    KINDS,
+    ChangeResult,
+    Directory,
+    DirectoryChange,
+    EntryDifference,
+    EntryError,
+    InUse,
+    Site,
+)
+from onehall.contracts.errors import Fault, InvalidInput, TextChanged
 from services.cases.catalogue import store as catalogue_store
 from services.cases.city import directory_diff, directory_validation, entry_usage, site_settings_validation, store
 from services.cases.city.edit_context import Editing

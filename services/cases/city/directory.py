@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain import department_codes, places_file
-from contracts.city import Department, Directory, OpeningHours, Region, Text
+from onehall.contracts.city import Department, Directory, OpeningHours, Region, Text
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import translations

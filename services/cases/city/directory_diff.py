@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, cast
 
 from chassis.domain import service_referrals
-from contracts.city import KINDS, Directory, EntryDifference, Kind, Text
+from onehall.contracts.city import KINDS, Directory, EntryDifference, Kind, Text
 
 Entries = dict[str, dict[str, Any]]
 

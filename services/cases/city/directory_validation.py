@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from chassis.domain import places_file, service_referrals
-from contracts.city import KINDS, MAX_ENTRIES, Directory, EntryDifference, EntryError, Kind, office_code
-from contracts.fuzzy_lookup import Spellings, folded
+from onehall.contracts.city import KINDS, MAX_ENTRIES, Directory, EntryDifference, EntryError, Kind, office_code
+from onehall.contracts.fuzzy_lookup import Spellings, folded
 from services.cases.city import field_validation, queue_validation
 from services.cases.city.directory_diff import Entries, by_code
 from services.cases.city.field_validation import Cleaner, InvalidField

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from chassis.db.database import Session
-from contracts.city import Directory
+from onehall.contracts.city import Directory
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory
 from services.cases.city.store import Version

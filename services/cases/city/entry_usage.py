@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from contracts.city import KINDS, Directory, EntryDifference, EntryError, InUse, Kind, office_code
+from onehall.contracts.city import KINDS, Directory, EntryDifference, EntryError, InUse, Kind, office_code
 from services.cases.city import directory, directory_validation, store
 from services.cases.city.edit_context import Editing
 

@@ -12,8 +12,8 @@ from urllib.parse import urlsplit
 from stdnum.cn import uscc
 
 from chassis.domain import opening_hours, places_file
-from contracts import typed
-from contracts.city import Text
+from onehall.contracts import typed
+from onehall.contracts.city import Text
 
 Cleaner = Callable[[Any], Any]
 

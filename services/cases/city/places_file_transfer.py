@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any, cast
 
 from chassis.domain import places_file
-from contracts.city import KINDS, ChangeResult, Directory, InUse
+from onehall.contracts.city import KINDS, ChangeResult, Directory, InUse
 from services.cases.catalogue import store as catalogue_store
 from services.cases.city import (
     commands,

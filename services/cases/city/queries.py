@@ -6,8 +6,8 @@ import base64
 import re
 
 from chassis.db.database import Session
-from contracts.city import CitySource
-from contracts.errors import NotFound
+from onehall.contracts.city import CitySource
+from onehall.contracts.errors import NotFound
 from services.cases.city import store
 from services.cases.city.edit_context import Editing
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from contracts.city import most_bookable
+from onehall.contracts.city import most_bookable
 from services.cases.city import field_validation
 from services.cases.city.field_validation import Cleaner, InvalidField
 

@@ -9,9 +9,9 @@ from functools import partial
 from typing import Any, Final, cast
 
 from chassis.domain import site_colour
-from contracts import typed
-from contracts.city import Link, Site
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.city import Link, Site
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.city import field_validation
 from services.cases.city.field_validation import Cleaner, InvalidField
 

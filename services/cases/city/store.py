@@ -10,7 +10,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.util import clock
-from contracts.city import Directory, Kind, Site, empty_directory
+from onehall.contracts.city import Directory, Kind, Site, empty_directory
 
 _COLUMNS = "revision, directory, is_declared, undeclared_halls, site"
 _NEWEST = text(f"SELECT {_COLUMNS} FROM city_versions ORDER BY revision DESC LIMIT 1")  # noqa: S608

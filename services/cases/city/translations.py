@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
 from chassis.util.chinese_scripts import to_traditional
-from contracts.city import Text
+from onehall.contracts.city import Text
 
 Holder = TypeVar("Holder")
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from chassis.domain.audit_log import DataAccess, Viewer, client_of, delegate_of, record
 from chassis.domain.audit_log import viewer_of as viewer_of_account
-from contracts import access
-from contracts.actors import OWN_CLIENTS, Actor
-from contracts.errors import Fault, InvalidInput
-from contracts.events import DataViewed
+from onehall.contracts import access
+from onehall.contracts.actors import OWN_CLIENTS, Actor
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import DataViewed
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case

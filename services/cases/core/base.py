@@ -13,9 +13,9 @@ from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
-from contracts.actors import SYSTEM, Actor
-from contracts.city import City
-from contracts.identity_documents import ID_NUMBER
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.city import City
+from onehall.contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cache import LiveCity

@@ -15,7 +15,7 @@ from typing import Any, Final, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import COMPANY_PREFIX, is_company
+from onehall.contracts.actors import COMPANY_PREFIX, is_company
 from services.cases.core import handler_id_masking
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from contracts import typed
+from onehall.contracts import typed
 from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case

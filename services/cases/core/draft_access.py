@@ -15,8 +15,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import Actor, is_company
-from contracts.errors import NotFound
+from onehall.contracts.actors import Actor, is_company
+from onehall.contracts.errors import NotFound
 from services.cases.rules.workflow import roles
 
 _PARTNER_QUOTA_FACTOR: Final = 100

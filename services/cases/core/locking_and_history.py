@@ -9,9 +9,9 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import NotFound
-from contracts.events import CaseEvent
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import CaseEvent
 from services.cases.core import store
 from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.transaction import Transaction

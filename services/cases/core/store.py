@@ -40,9 +40,9 @@ from sqlalchemy.types import TypeEngine
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.messaging import outbox
-from contracts.actors import Actor
-from contracts.events import DocumentsUndone
-from contracts.questions import conditional_documents
+from onehall.contracts.actors import Actor
+from onehall.contracts.events import DocumentsUndone
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN

@@ -14,7 +14,7 @@ from typing import Any, Self
 
 from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places

@@ -9,8 +9,8 @@ from typing import Any, TypedDict
 
 from chassis.domain.case_responses import CaseView, DueView, HistoryEntry
 from chassis.domain.working_days import Calendar
-from contracts.actors import Actor
-from contracts.encounters import tells_opinion
+from onehall.contracts.actors import Actor
+from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day, due_state

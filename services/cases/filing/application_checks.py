@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, ItemIsJoint, ItemNotOnline, ItemVersionOutdated, NotFound
-from contracts.questions import conditional_documents
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, ItemIsJoint, ItemNotOnline, ItemVersionOutdated, NotFound
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region import counter_filing_check as cross_region
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places

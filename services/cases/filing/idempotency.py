@@ -10,7 +10,7 @@ import hashlib
 from collections.abc import Sequence
 from typing import TypeVar
 
-from contracts.errors import IdempotencyKeyReused, InvalidInput
+from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import domain as joint_rules
 from services.cases.core.joint_parts import store as joint_cases

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from chassis.domain.case_responses import CaseView
-from contracts.errors import Fault, FilingNotAgreed, InvalidInput
+from onehall.contracts.errors import Fault, FilingNotAgreed, InvalidInput
 from services.cases.core import store as cases
 from services.cases.core.external_references import store as references
 from services.cases.core.external_references.store import Reference

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from chassis.domain.case_responses import CaseView
-from contracts.errors import NotFound
-from contracts.questions import conditional_documents
+from onehall.contracts.errors import NotFound
+from onehall.contracts.questions import conditional_documents
 from services.cases.core import draft_access, store
 from services.cases.core.case_creation import file_case
 from services.cases.core.locking_and_history import require_case

@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
-from contracts.errors import NotFound
-from contracts.responses.hall_board import Board, BoardCall, LineWait
-from contracts.responses.queue_tickets import TicketView
+from onehall.contracts.errors import NotFound
+from onehall.contracts.responses.hall_board import Board, BoardCall, LineWait
+from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, store, tickets
 

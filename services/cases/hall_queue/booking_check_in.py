@@ -9,8 +9,8 @@ from sqlalchemy import ColumnElement
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.errors import InvalidInput, NotFound
-from contracts.responses.queue_tickets import TicketView
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import bookings, store, tickets
 

@@ -11,8 +11,8 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import LOCAL, start_of
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.events import TicketChanged
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import TicketChanged
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import store
 from services.cases.hall_queue.store import Ticket

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import select
 
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.errors import InvalidInput, NotFound
-from contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
 from services.cases.casework.case_file import get_case_file
 from services.cases.core import draft_access
 from services.cases.core import store as cases

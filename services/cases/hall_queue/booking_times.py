@@ -10,8 +10,8 @@ from sqlalchemy import select
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.city import Line, serves
-from contracts.responses.bookings import DAYS_AHEAD, FreeTimes
+from onehall.contracts.city import Line, serves
+from onehall.contracts.responses.bookings import DAYS_AHEAD, FreeTimes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule

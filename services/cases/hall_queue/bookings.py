@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from chassis.domain.working_days import day_of
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts import store as drafts
 from services.cases.filing.drafts.domain import REMINDED_BEFORE

@@ -10,8 +10,8 @@ from sqlalchemy import Row, select, text
 
 from chassis.db.pipelining import with_next
 from chassis.domain.working_days import day_of
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from contracts.responses.queue_tickets import MAX_COUNTER, QueuedTicket, QueueView
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.responses.queue_tickets import MAX_COUNTER, QueuedTicket, QueueView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_notifications, store
 from services.cases.hall_queue.call_order import in_calling_order

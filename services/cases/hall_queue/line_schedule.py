@@ -7,8 +7,8 @@ from datetime import date, datetime, timedelta
 from chassis.domain.opening_hours import times_on
 from chassis.domain.places import Hall
 from chassis.domain.working_days import Calendar, day_of, start_of
-from contracts.city import Line
-from contracts.errors import NotFound
+from onehall.contracts.city import Line
+from onehall.contracts.errors import NotFound
 from services.cases.core.transaction import Transaction
 
 

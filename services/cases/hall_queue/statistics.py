@@ -9,10 +9,10 @@ from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
-from contracts.city import serves
-from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.regions import significant
-from contracts.responses.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
+from onehall.contracts.city import serves
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.regions import significant
+from onehall.contracts.responses.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import board, line_schedule
 

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from chassis.db import rate_limits
 from chassis.domain.working_days import day_of
-from contracts import typed
-from contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
-from contracts.responses.hall_board import BookedTime
-from contracts.responses.queue_tickets import TicketView
+from onehall.contracts import typed
+from onehall.contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
+from onehall.contracts.responses.hall_board import BookedTime
+from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.rate_limits import too_many
 from services.cases.hall_queue import booking_notifications, line_schedule, store, tickets

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
-from contracts import typed
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.responses.queue_tickets import TicketView
+from onehall.contracts import typed
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import line_schedule, store
 from services.cases.hall_queue.call_order import in_calling_order

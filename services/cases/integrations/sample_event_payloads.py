@@ -8,7 +8,7 @@ from dataclasses import fields
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from contracts.events import Event, EvidenceEvent
+from onehall.contracts.events import Event, EvidenceEvent
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.views import time_view
 from services.cases.rules.workflow.case import Case

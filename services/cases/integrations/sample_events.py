@@ -17,11 +17,11 @@ from sqlalchemy import select
 
 from chassis.messaging import queue_repair_requests
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEnded
-from contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEvent, EvidenceRequested
-from contracts.filters import ANY, TYPES, matches
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEnded
+from onehall.contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEvent, EvidenceRequested
+from onehall.contracts.filters import ANY, TYPES, matches
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from contracts.errors import TextChanged
-from contracts.regions import is_competent
-from contracts.responses.item_editing import ItemDraft, Source
+from onehall.contracts.errors import TextChanged
+from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, draft_validation, queries, store

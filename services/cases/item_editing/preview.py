@@ -6,8 +6,8 @@ from dataclasses import replace
 from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.case_responses import CaseFile
-from contracts.errors import Fault, InvalidInput
-from contracts.responses.item_editing import Problem, Source
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.responses.item_editing import Problem, Source
 from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, granted_in

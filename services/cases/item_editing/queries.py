@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from contracts.errors import NotFound
-from contracts.responses.item_editing import ItemDraft
+from onehall.contracts.errors import NotFound
+from onehall.contracts.responses.item_editing import ItemDraft
 from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source.compiler import list_regions, split_by_region

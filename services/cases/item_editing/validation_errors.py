@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
-from contracts.responses.item_editing import Problem
+from onehall.contracts.responses.item_editing import Problem
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.source import file_validation

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, staff_notifications
 from services.cases.core.transaction import Transaction

@@ -9,7 +9,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.events import CaseApproved, CaseNotAccepted, CaseRefused
+from onehall.contracts.events import CaseApproved, CaseNotAccepted, CaseRefused
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import NOT_ACCEPTED
 

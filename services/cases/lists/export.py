@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.util.pagination import decode, encode, page
-from contracts.errors import NotPermitted
+from onehall.contracts.errors import NotPermitted
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction

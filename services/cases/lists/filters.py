@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, Final
 
-from contracts import typed
-from contracts.actors import CHANNELS
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.actors import CHANNELS
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.reports.findings.domain import MAX_KEY_LENGTH, Key, read_key
 from services.cases.rules.validation import FIRST_YEAR, LAST_YEAR, field_error, require_text
 from services.cases.rules.workflow.states import OPEN, STATUSES

@@ -14,7 +14,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import day_of
-from contracts.regions import area_of
+from onehall.contracts.regions import area_of
 from services.cases.core import store as cases
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction

@@ -8,7 +8,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts import typed
+from onehall.contracts import typed
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.external_references import store as references
 from services.cases.core.transaction import Transaction

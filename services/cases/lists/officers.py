@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
-from contracts.errors import Fault, InvalidInput
-from contracts.regions import area_of
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.regions import area_of
 from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN
 from services.cases.core.handling.staff_names import in_order
 from services.cases.core.transaction import Transaction

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from chassis.domain.case_responses import CaseList
-from contracts import access
-from contracts.errors import InvalidInput
+from onehall.contracts import access
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log, store
 from services.cases.core.external_references import store as references

@@ -10,8 +10,8 @@ from sqlalchemy import text
 from chassis.domain.case_responses import CaseRow, CasesOfPerson
 from chassis.domain.region_filter import in_area
 from chassis.util.pagination import MAX_LIMIT
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.transaction import Transaction

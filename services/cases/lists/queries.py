@@ -12,10 +12,10 @@ from rapidfuzz import fuzz, process
 
 from chassis.domain.case_responses import CaseList, CaseRow
 from chassis.util.pagination import decode, page, require_limit
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.casework import joint_case_file
 from services.cases.core.beneficiary_name import list_named
 from services.cases.core.external_references import store as references

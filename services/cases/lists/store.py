@@ -18,7 +18,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
-from contracts.regions import significant
+from onehall.contracts.regions import significant
 from services.cases.lists import worklist_order
 from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter

@@ -14,9 +14,9 @@ from chassis.domain.case_responses import CaseRow
 from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.store import FOR_ME
 from services.cases.casework.second_officer_confirmation.queries import list_waiting

@@ -8,10 +8,10 @@ from typing import Any, TypeGuard
 
 from chassis.domain import shared_option_lists
 from chassis.util import clock
-from contracts import typed
-from contracts.identity_documents import ID_NUMBER, KINDS, spelled
-from contracts.questions import ROW_ID, Answer, decimals
-from contracts.questions.question import DECIMALS
+from onehall.contracts import typed
+from onehall.contracts.identity_documents import ID_NUMBER, KINDS, spelled
+from onehall.contracts.questions import ROW_ID, Answer, decimals
+from onehall.contracts.questions.question import DECIMALS
 from services.cases.rules.case_number import filing_day
 
 NOT_ASKED = "x-show-if"

@@ -15,7 +15,7 @@ from decimal import Decimal, InvalidOperation
 from enum import StrEnum
 from typing import Any, Final
 
-from contracts import typed
+from onehall.contracts import typed
 
 Simplify = Callable[[str], str]
 """Converts Chinese text to simplified characters."""

@@ -13,13 +13,13 @@ from jsonschema import Draft202012Validator, FormatChecker
 from jsonschema.exceptions import ValidationError
 from jsonschema.validators import extend
 
-from contracts import typed, typed_forms
-from contracts.credit_codes import credit_code
-from contracts.errors import Fault, InvalidInput
-from contracts.id_numbers import is_id_number
-from contracts.identity_documents import recognized
-from contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
-from contracts.telephones import telephone
+from onehall.contracts import typed, typed_forms
+from onehall.contracts.credit_codes import credit_code
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.id_numbers import is_id_number
+from onehall.contracts.identity_documents import recognized
+from onehall.contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
+from onehall.contracts.telephones import telephone
 from services.cases.rules.answer_validation import broken_rules, has_rules
 from services.cases.rules.answer_validation import is_day as is_day
 

@@ -12,7 +12,7 @@ import httpx2
 
 from chassis.config import hardening_checks
 from chassis.observability import statusz
-from contracts.broker_accounts import NOTHING, Account, accounts
+from onehall.contracts.broker_accounts import NOTHING, Account, accounts
 from services.identity.broker.management import Management
 
 Rows = Sequence[Mapping[str, Any]]

@@ -12,10 +12,10 @@ from dataclasses import replace
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts import typed
-from contracts.actors import SYSTEM
-from contracts.errors import Fault, InvalidInput, UsernameTaken
-from contracts.events import AccountRegistered
+from onehall.contracts import typed
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
+from onehall.contracts.events import AccountRegistered
 from services.identity.core import password_hashing, password_rules, store
 from services.identity.core.accounts.domain import Account, normalize_username, require_valid_account
 from services.identity.core.identifiers import store as persons

@@ -10,7 +10,7 @@ from functools import cached_property
 from chassis.crypto.encryption import derive
 from chassis.db.rate_limits import Bucket, Rule, client_network
 from chassis.util import readable_codes, request_context
-from contracts import typed
+from onehall.contracts import typed
 from services.identity.core.encryption import Cipher
 from services.identity.core.identifiers.vault import Vault
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from argon2 import PasswordHasher
 from argon2.exceptions import VerificationError
 
-from contracts.typed import without_blanks_around
+from onehall.contracts.typed import without_blanks_around
 from services.identity.core.accounts.domain import MAX_PASSWORD
 
 # The minimum that OWASP recommends (Password Storage Cheat Sheet). The 64 MiB of RFC 9106 would take three times as

@@ -13,8 +13,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from contracts.errors import Fault, InvalidInput
-from contracts.typed import without_blanks_around
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.typed import without_blanks_around
 from services.identity.core.accounts.domain import MAX_PASSWORD
 
 MIN_LENGTH = 8

@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Any
 
 from chassis.db.database import Database, Session
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core.key_derivation import Keys
 
 Offload = Callable[..., Any]

@@ -7,7 +7,7 @@ A guess opens nothing: the person signs in to the account with all its factors.
 
 from __future__ import annotations
 
-from contracts.identity_documents import is_renewable
+from onehall.contracts.identity_documents import is_renewable
 from services.identity.authentication.upstreams.base import Person
 from services.identity.authentication.upstreams.domain import NOT_FOR
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse

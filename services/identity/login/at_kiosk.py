@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from contracts import security
-from contracts.errors import SessionEnded, SignInRefused
+from onehall.contracts import security
+from onehall.contracts.errors import SessionEnded, SignInRefused
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.domain import BY_MESSAGE, KNOWLEDGE, PendingSignIn
 from services.identity.authentication.security_notices.commands import notify_change

@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Any
 
 from chassis.messaging import outbox
-from contracts.actors import Actor
-from contracts.errors import SignInRefused
-from contracts.events import SignedIn
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import SignInRefused
+from onehall.contracts.events import SignedIn
 from services.identity.authentication.auth_factors.domain import has_no_password
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import SESSION_ABSOLUTE, BrowserSession

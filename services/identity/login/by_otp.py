@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput, SignInRefused
+from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
 from services.identity.authentication.auth_factors import id_number_challenge, store
 from services.identity.authentication.auth_factors.domain import BY_MESSAGE, STEP_LIFETIME, PendingSignIn, kinds_after
 from services.identity.authentication.otp.commands import check_code

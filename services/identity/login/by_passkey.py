@@ -16,9 +16,9 @@ from webauthn.helpers.exceptions import WebAuthnException
 from webauthn.helpers.structs import UserVerificationRequirement
 
 from chassis.db import cooldown_keys
-from contracts import security
-from contracts.actors import CHANNELS
-from contracts.errors import Fault, InvalidInput, SignInRefused
+from onehall.contracts import security
+from onehall.contracts.actors import CHANNELS
+from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
 from services.identity.authentication.auth_factors.passkeys import (

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.actors import CHANNELS
-from contracts.errors import Fault, InvalidInput, SignInRefused
+from onehall.contracts.actors import CHANNELS
+from onehall.contracts.errors import Fault, InvalidInput, SignInRefused
 from services.identity.core import password_hashing, store
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.transaction import Call

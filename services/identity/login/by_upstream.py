@@ -12,8 +12,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from chassis.db import cooldown_keys
-from contracts import security
-from contracts.errors import SignInRefused
+from onehall.contracts import security
+from onehall.contracts.errors import SignInRefused
 from services.identity.authentication.auth_factors.domain import MULTI, UPSTREAM
 from services.identity.authentication.auth_factors.sign_in_methods import can_confirm_by_phone
 from services.identity.authentication.auth_factors.upstream_links import link

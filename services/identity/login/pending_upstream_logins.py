@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from contracts import identity_documents
-from contracts.errors import SessionEnded
+from onehall.contracts import identity_documents
+from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence.domain import mask_name
 from services.identity.authentication.upstreams import encrypted_response, store
 from services.identity.authentication.upstreams.base import Person

@@ -7,8 +7,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from contracts import security
-from contracts.errors import SignInRefused
+from onehall.contracts import security
+from onehall.contracts.errors import SignInRefused
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store

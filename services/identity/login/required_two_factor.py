@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import SessionEnded
+from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.auth_factors import enrolment, passkeys, store
 from services.identity.authentication.auth_factors.domain import PASSKEY, TOTP
 from services.identity.authentication.auth_factors.passkeys import NewPasskey

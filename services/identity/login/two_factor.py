@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused
 from services.identity.authentication.auth_factors import code_verification, id_number_challenge, recovery_codes, store
 from services.identity.authentication.auth_factors.domain import (
     ADDRESSED,

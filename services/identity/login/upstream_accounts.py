@@ -7,10 +7,10 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.messaging import outbox
-from contracts import identity_documents, typed
-from contracts.actors import SYSTEM
-from contracts.errors import Fault, InvalidInput
-from contracts.events import AccountRegistered
+from onehall.contracts import identity_documents, typed
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import AccountRegistered
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.auth_factors.upstream_links import link

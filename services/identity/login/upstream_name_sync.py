@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from contracts import typed
+from onehall.contracts import typed
 from services.identity.authentication.upstreams.base import Person
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store

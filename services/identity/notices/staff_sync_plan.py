@@ -16,7 +16,7 @@ from functools import partial
 import httpx2
 
 from chassis.util import clock
-from contracts.errors import NotFound, ServiceUnavailable
+from onehall.contracts.errors import NotFound, ServiceUnavailable
 from services.identity.authentication.upstreams import store as upstream_store
 from services.identity.authentication.upstreams.base import (
     HasDepartments,

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from chassis.util.poll_intervals import scaled
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.identity.core.transaction import Call
 from services.identity.people.staff import role_mapping_store
 from services.identity.people.staff.role_mapping_store import Office

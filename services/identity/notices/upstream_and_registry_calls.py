@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, Any
 from chassis.db.database import Database
 from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.util import clock, request_context
-from contracts.actors import SYSTEM
-from contracts.errors import ServiceError
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ServiceError
 from services.identity.core.key_derivation import Keys
 from services.identity.core.transaction import Call, Configuration
 from services.identity.notices.settings import NoticeSettings

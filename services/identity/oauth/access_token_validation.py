@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from contracts.errors import SessionEnded
+from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence import store as presence_store
 from services.identity.core.accounts.domain import Account
 from services.identity.oauth import store

@@ -15,7 +15,7 @@ from typing import Any
 
 from authlib.oauth2.rfc6749 import InvalidRequestError, InvalidScopeError
 
-from contracts import access
+from onehall.contracts import access
 from services.identity.authentication.counter_presence import domain as presence
 from services.identity.authentication.counter_presence import store as presence_store
 from services.identity.authentication.counter_presence.identity_checks import checks_of, level_at_counter

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from chassis.messaging import outbox
-from contracts.actors import Actor
-from contracts.events import SignedIn
+from onehall.contracts.actors import Actor
+from onehall.contracts.events import SignedIn
 from services.identity.core import store as identity_store
 from services.identity.core.clients.domain import Client
 from services.identity.core.transaction import Transaction

@@ -11,7 +11,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from contracts import access
+from onehall.contracts import access
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.clients.domain import Client

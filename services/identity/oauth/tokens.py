@@ -17,9 +17,9 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 
 from chassis.db.database import Session
-from contracts import topology
-from contracts.actors import WORK_SCOPE
-from contracts.events import EvidenceAnswered
+from onehall.contracts import topology
+from onehall.contracts.actors import WORK_SCOPE
+from onehall.contracts.events import EvidenceAnswered
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import TWO_FACTORS, level_of
 from services.identity.core.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client

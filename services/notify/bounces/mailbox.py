@@ -13,7 +13,7 @@ from typing import Any
 
 from pydantic import Field, SecretStr, model_validator
 
-from contracts.certificates import system_authorities
+from onehall.contracts.certificates import system_authorities
 from services.notify.channels.mail import MailSettings
 
 TURN_SECONDS = 60.0

@@ -16,7 +16,7 @@ import psycopg2
 
 from chassis.db.database import Database
 from chassis.db.postgres import connect
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.notify import delivery_receipts, metrics
 from services.notify.bounces import store
 from services.notify.bounces.dsn_parser import Complaint, Report, parse_report

@@ -9,11 +9,11 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from contracts import typed
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
-from contracts.events import ItemChanged
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.events import ItemChanged
 from services.notify.bulletins import cross_posts, domain, file_store, store
 from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import CHANGE

@@ -13,7 +13,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.errors import BulletinActionNotAllowed, NotFound
+from onehall.contracts.errors import BulletinActionNotAllowed, NotFound
 from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import SITES
 

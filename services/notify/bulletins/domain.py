@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.actors import Actor
-from contracts.errors import BulletinActionNotAllowed, BulletinChanged, BulletinIsOwn, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import BulletinActionNotAllowed, BulletinChanged, BulletinIsOwn, NotPermitted
 from services.notify.bulletins.validation import CHANGE
 
 DRAFT: Final = "draft"

@@ -13,9 +13,9 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.db.database import Session
-from contracts.actors import SYSTEM_SUBJECT, Actor
-from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from contracts.files import BULLETIN_TYPES, EXTENSIONS, MAX_BYTES, MEDIA_TYPES, PICTURES, VIDEOS
+from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
+from onehall.contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.files import BULLETIN_TYPES, EXTENSIONS, MAX_BYTES, MEDIA_TYPES, PICTURES, VIDEOS
 from services.notify.bulletins import commands, domain, file_store, store, validation
 from services.notify.bulletins.domain import BulletinState
 

@@ -7,8 +7,8 @@ import uuid
 from typing import Any
 
 from chassis.db.database import Database
-from contracts.actors import Actor
-from contracts.errors import NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound
 from services.notify.bulletins import cross_posts, domain, file_store, files, public_search, store, views
 from services.notify.bulletins.public_search import Filters
 from services.notify.bulletins.views import NamesOf

@@ -11,8 +11,8 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
-from contracts.envelope import Envelope
-from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from services.notify.bulletins import commands, cross_posts, domain, files, queries, search_index, validation
 from services.notify.bulletins.public_search import Filters
 from services.notify.contact_and_case_client import DirectoryUnavailable, directory_of

@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 from typing import Any, Final
 from urllib.parse import urlsplit
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.locales import LOCALES
 
 KINDS: Final = ("policy", "procedure", "news", "notice")

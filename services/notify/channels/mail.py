@@ -13,7 +13,7 @@ from typing import Self
 from pydantic import Field, SecretStr, model_validator
 
 from chassis.config.settings import ProcessSettings
-from contracts.certificates import system_authorities
+from onehall.contracts.certificates import system_authorities
 from services.notify.channels.base import Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
 from services.notify.channels.bounce_address import bounce_address
 from services.notify.channels.mail_mime import address_of, compose

@@ -9,8 +9,8 @@ from typing import Any, Final
 from sqlalchemy import text as statement
 
 from chassis.db.database import Session
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify.channels.sms_segments import split
 from services.notify.custom_templates import store, validation
 from services.notify.custom_templates.store import EVERYWHERE, Text

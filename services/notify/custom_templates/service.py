@@ -11,7 +11,7 @@ from nameko.extensions import DependencyProvider
 from chassis.runtime.extensions import ServiceDatabase
 from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 from services.notify import template_versions
 from services.notify.contact_and_case_client import directory_of
 from services.notify.custom_templates import commands

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from jinja2 import TemplateSyntaxError, meta, nodes
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.domain import TicketFacts
 from services.notify.locales import LOCALES
 from services.notify.preferences.topics import APPOINTMENT_NEAR, ITEM_WITHDRAWN, OF_APPOINTMENTS, YOUR_TURN

@@ -9,8 +9,8 @@ from functools import partial
 from typing import Final
 
 from chassis.db.database import Database, Session, at_end
-from contracts.envelope import Envelope
-from contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WorkNotice
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WorkNotice
 from services.notify import metrics
 from services.notify import store as messages
 from services.notify.domain import DEFAULT_CHANNELS, MAIL

@@ -14,9 +14,9 @@ from datetime import UTC, datetime
 from typing import Any, Protocol
 
 from chassis.db.database import Database
-from contracts.actors import Actor
-from contracts.countries import MAINLAND
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.countries import MAINLAND
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.notify import delivery_receipts
 from services.notify.channels.base import Receipt
 from services.notify.contact_and_case_client import Contact

@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 
 PRINTING: Final = "printing"
 PRINTED: Final = "printed"

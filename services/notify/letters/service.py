@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.service import Service
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.notify.contact_and_case_client import Directory, directory_of
 from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.letters import commands

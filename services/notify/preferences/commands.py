@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from chassis.db.database import Session
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, INBOX, MAIL
 from services.notify.preferences import digests, store
 from services.notify.preferences.topics import ACTION, DIGEST, OPTIONAL, TOPICS, events_of

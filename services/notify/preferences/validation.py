@@ -7,7 +7,7 @@ from datetime import time
 from typing import Any
 
 from chassis.util import time_zones
-from contracts.errors import Fault
+from onehall.contracts.errors import Fault
 from services.notify.locales import LOCALES
 from services.notify.preferences.domain import FREQUENCIES
 from services.notify.preferences.topics import ACTION, TOPICS, channels_for

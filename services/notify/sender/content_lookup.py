@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Set
 from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
-from contracts import security
+from onehall.contracts import security
 from services.notify.account_rendering import (
     render_code,
     render_invitation,

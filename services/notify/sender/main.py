@@ -10,7 +10,7 @@ from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
 from chassis.domain.city_replica import COPY
 from chassis.observability import logs
-from contracts import security
+from onehall.contracts import security
 from services.notify import city
 from services.notify.bounces.poller import BounceReader
 from services.notify.bulletins import cross_posts

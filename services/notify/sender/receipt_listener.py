@@ -7,7 +7,7 @@ import logging
 from collections.abc import Sequence
 
 from chassis.db.database import Database
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.notify import delivery_receipts
 from services.notify.channels.base import Receipt
 

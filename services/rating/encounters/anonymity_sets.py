@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from contracts.encounters import CLOSING
+from onehall.contracts.encounters import CLOSING
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.domain import CHANGEABLE
 from services.rating.encounters.pending_anonymous_ratings import PendingRating

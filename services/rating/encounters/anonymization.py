@@ -14,7 +14,7 @@ import random
 from dataclasses import replace
 from typing import Final
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating import default_ratings
 from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
 from services.rating.encounters.anonymity_sets import AnonymitySets, find_anonymity_sets

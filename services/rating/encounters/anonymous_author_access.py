@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from contracts.errors import NotFound
-from contracts.typed import LONGEST_COPY
+from onehall.contracts.errors import NotFound
+from onehall.contracts.typed import LONGEST_COPY
 from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.views import anonymous_view

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.util import readable_codes
-from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
+from onehall.contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating.encounters import anonymous_store, burst_detection, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised

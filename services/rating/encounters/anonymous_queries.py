@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
-from contracts.actors import Actor
-from contracts.regions import area_of, is_competent
+from onehall.contracts.actors import Actor
+from onehall.contracts.regions import area_of, is_competent
 from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, rating_of
 
 _PAGE: Final = text(

@@ -11,10 +11,10 @@ from typing import Any
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
-from contracts.errors import CaseAlreadyRated
-from contracts.events import CaseClosed, CaseEvent, CaseReopened, RatingGiven, RatingInvited, RatingReminded
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import CaseAlreadyRated
+from onehall.contracts.events import CaseClosed, CaseEvent, CaseReopened, RatingGiven, RatingInvited, RatingReminded
 from services.rating import default_ratings, domain, store
 from services.rating.domain import RatedCase
 from services.rating.encounters import pending_anonymous_ratings

@@ -9,10 +9,10 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts.encounters import is_encounter
-from contracts.envelope import Envelope
-from contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted, RatingStands
-from contracts.events import (
+from onehall.contracts.encounters import is_encounter
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted, RatingStands
+from onehall.contracts.events import (
     ApplicantJoined,
     CaseEvent,
     DeliveryUndone,

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from contracts.actors import Actor
-from contracts.encounters import CLOSING
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.encounters import CLOSING
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.rating.domain import RatedCase
 from services.rating.encounters.score_reasons import COUNTER, HANDLING, ONLINE
 

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
-from contracts.errors import NotPermitted
+from onehall.contracts.errors import NotPermitted
 from services.rating import access_log
 from services.rating.domain import may_see
 from services.rating.encounters import (

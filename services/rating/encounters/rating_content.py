@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput
 from services.rating import domain
 from services.rating.encounters.score_reasons import COUNTER, HANDLING, ONLINE, reasons_for
 

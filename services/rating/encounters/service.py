@@ -10,7 +10,7 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.encounters import anonymous_author_access, burst_detection, commands, queries, venues
 from services.rating.encounters.anonymous_store import with_new_request_ids

@@ -14,7 +14,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.encounters import CLOSING
+from onehall.contracts.encounters import CLOSING
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.rating_content import RatingContent
 

@@ -19,9 +19,9 @@ from chassis.db import cooldown_keys
 from chassis.domain.region_filter import in_area
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
-from contracts import typed
-from contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.regions import area_of, is_competent
+from onehall.contracts import typed
+from onehall.contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import area_of, is_competent
 from services.rating import domain
 from services.rating.encounters import anonymous_store
 from services.rating.encounters.anonymous_commands import save

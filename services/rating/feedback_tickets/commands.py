@@ -16,7 +16,7 @@ from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, is_outdated, last_day, recalculated_data
 from chassis.domain.working_days import count_days, end_of
 from chassis.util import readable_codes
-from contracts.errors import Fault, InvalidInput, NotFound, TextChanged
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, TextChanged
 from services.rating.feedback_tickets import store
 from services.rating.feedback_tickets.deadlines import moment_of
 from services.rating.feedback_tickets.domain import (

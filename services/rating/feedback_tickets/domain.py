@@ -12,10 +12,10 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Final
 
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from contracts.regions import is_competent
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.regions import is_competent
 
 RECTIFICATION: Final = "rectification"
 MESSAGE: Final = "message"

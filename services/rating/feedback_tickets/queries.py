@@ -8,9 +8,9 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.regions import area_of
 from services.rating.feedback_tickets import store
 from services.rating.feedback_tickets.domain import (
     MESSAGE,

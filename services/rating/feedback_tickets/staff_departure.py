@@ -13,8 +13,8 @@ from sqlalchemy import Row, text
 from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
-from contracts.errors import NotPermitted
-from contracts.regions import is_competent
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.regions import is_competent
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.transaction import Transaction
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import DUE_SOON, OVERDUE, Entry, Ticket
 
 

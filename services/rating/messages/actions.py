@@ -15,9 +15,9 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, is_outdated, last_day, recalculated_data
 from chassis.domain.working_days import add_days, day_of, end_of
-from contracts.actors import SYSTEM
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from contracts.events import (
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.events import (
     MessageAnswered,
     MessageClosed,
     MessageHandedOn,
@@ -27,7 +27,7 @@ from contracts.events import (
     MessagePublished,
     MessageReferred,
 )
-from contracts.regions import is_within
+from onehall.contracts.regions import is_within
 from services.rating.domain import is_name
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store

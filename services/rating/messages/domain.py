@@ -11,8 +11,8 @@ from datetime import date
 from types import MappingProxyType
 from typing import Any, Final
 
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.rating.feedback_tickets.domain import (
     ASKER,
     DEPARTMENT,

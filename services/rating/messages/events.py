@@ -6,7 +6,7 @@ import uuid
 from dataclasses import replace
 
 from chassis.messaging import outbox
-from contracts.events import MessageEscalated, MessageEvent
+from onehall.contracts.events import MessageEscalated, MessageEvent
 from services.rating.feedback_tickets.domain import OVERDUE, Ticket
 from services.rating.transaction import Transaction
 

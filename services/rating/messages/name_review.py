@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from chassis.domain import masking
-from contracts.errors import Fault, InvalidInput, ServiceUnavailable
+from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable
 from services.rating.messages import queries
 from services.rating.messages.pii_detection import NAME
 from services.rating.transaction import Transaction

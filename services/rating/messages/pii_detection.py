@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from chassis.domain.masking.numbers import find_in_groups
-from contracts.id_numbers import id_number
+from onehall.contracts.id_numbers import id_number
 
 ID_NUMBER, NUMBER, ADDRESS, NAME = "id-number", "number", "address", "name"
 

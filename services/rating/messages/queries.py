@@ -10,9 +10,9 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.regions import area_of, is_within
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import area_of, is_within
 from services.rating import access_log
 from services.rating.domain import is_name
 from services.rating.feedback_tickets import queries as tickets

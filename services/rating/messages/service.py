@@ -10,7 +10,7 @@ from chassis.db.job_scheduler import Due
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE

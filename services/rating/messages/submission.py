@@ -12,9 +12,9 @@ from typing import Any, Final
 from chassis.db import rate_limits
 from chassis.db.database import Session
 from chassis.db.rate_limits import Bucket, Rule
-from contracts.envelope import Envelope
-from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
-from contracts.events import AccountsJoined, MessageReceived
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
+from onehall.contracts.events import AccountsJoined, MessageReceived
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import MESSAGE, Ticket, require_text

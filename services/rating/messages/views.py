@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.feedback_tickets.views import ticket_view, time_view
 from services.rating.messages.domain import Message

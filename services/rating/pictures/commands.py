@@ -16,9 +16,9 @@ from typing import Any, Final
 from chassis.db import rate_limits
 from chassis.db.rate_limits import Bucket, Rule
 from chassis.util import request_context
-from contracts.actors import SYSTEM_SUBJECT
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from contracts.files import MAX_BYTES, PICTURES
+from onehall.contracts.actors import SYSTEM_SUBJECT
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.files import MAX_BYTES, PICTURES
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.pictures import store
 from services.rating.rating_record import Opinion

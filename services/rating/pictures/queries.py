@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.errors import NotFound
-from contracts.files import JPEG, MEDIA_TYPES
+from onehall.contracts.errors import NotFound
+from onehall.contracts.files import JPEG, MEDIA_TYPES
 from services.rating.pictures import store
 from services.rating.pictures.commands import require_id
 from services.rating.transaction import Transaction

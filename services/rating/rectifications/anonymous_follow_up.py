@@ -19,7 +19,7 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import start_of
 from chassis.messaging import outbox
-from contracts.events import RaterAsked
+from onehall.contracts.events import RaterAsked
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store
 from services.rating.rectifications.domain import ASK_AGAIN

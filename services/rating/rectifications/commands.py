@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.db.job_scheduler import Due
-from contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets.domain import (
     ASKED,

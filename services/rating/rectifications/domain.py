@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Final
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.rating.feedback_tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Step, Ticket
 from services.rating.rating_record import Opinion
 

@@ -7,7 +7,7 @@ import uuid
 from typing import Final
 
 from chassis.messaging import outbox
-from contracts.events import (
+from onehall.contracts.events import (
     RectificationAnswered,
     RectificationAppealed,
     RectificationClosed,

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from chassis.domain.working_days import add_days
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.rating import access_log
 from services.rating import domain as ratings
 from services.rating.feedback_tickets import queries as tickets

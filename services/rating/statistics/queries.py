@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.small_count_suppression import Suppression
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.rating import domain
 from services.rating.statistics import store
 from services.rating.statistics.validation import MONTHS, Known, before, errors_of, month_of

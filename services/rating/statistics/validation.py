@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, Final
 
-from contracts.errors import Fault
+from onehall.contracts.errors import Fault
 
 MONTHS: Final = 12
 MAX_MONTHS: Final = 120

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from chassis.domain.masking import HIDDEN
 from chassis.domain.topic_keywords import has_praise, keywords, sentences_of, topics_in
-from contracts.regions import significant
+from onehall.contracts.regions import significant
 
 RATINGS, MESSAGES = "ratings", "messages"
 

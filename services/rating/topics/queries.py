@@ -10,9 +10,9 @@ from sqlalchemy import Row
 from chassis.domain.small_count_suppression import Suppression
 from chassis.domain.topic_keywords import keywords
 from chassis.util.pagination import decode, encode, require_limit
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import area_of
 from services.rating.domain import is_name
 from services.rating.encounters.score_reasons import REASONS
 from services.rating.statistics.validation import before, month_of

@@ -8,7 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
-from contracts.regions import is_competent
+from onehall.contracts.regions import is_competent
 from services.rating import access_log
 from services.rating.domain import may_see
 from services.rating.feedback_tickets.domain import Ticket, parties_of

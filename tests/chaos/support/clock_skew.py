@@ -11,7 +11,7 @@ from pathlib import Path
 
 import httpx2
 
-from contracts import topology
+from onehall.contracts import topology
 from onehall.local import health_check
 from onehall.local.platform import Platform
 from tests.chaos.support.faults import programs_of, stopped

@@ -18,9 +18,9 @@ from chassis.db.database import Session
 from chassis.messaging import inbox, outbox
 from chassis.runtime import run
 from chassis.util import failpoints
-from contracts import topology
-from contracts.envelope import Envelope
-from contracts.events import CaseSubmitted, Event
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseSubmitted, Event
 
 POISONED = "ONEHALL_POISONED"
 """A file with the numbers of the cases whose acceptance no handler survives."""

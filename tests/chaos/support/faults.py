@@ -12,7 +12,7 @@ from subprocess import Popen, run
 
 import pika
 
-from contracts import topology
+from onehall.contracts import topology
 from onehall.local import broker, health_check
 from onehall.local.broker_binaries import find_program
 from onehall.local.platform import Platform

@@ -14,8 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bench.released.versions import all_versions
-from contracts import topology
-from contracts.events import EVENTS
+from onehall.contracts import topology
+from onehall.contracts.events import EVENTS
 from onehall.local import health_check
 from onehall.local.environment import is_ours
 from onehall.local.platform import Platform

@@ -21,8 +21,8 @@ from chassis.db.database import Database
 from cli.common.identity_context import call_directly
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
-from contracts.actors import SYSTEM
 from gateway.styles.node import node
+from onehall.contracts.actors import SYSTEM
 from onehall.local.platform import Platform
 from services.identity.authentication.upstreams import store
 from services.identity.core.key_derivation import Keys

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import select
 
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.authentication.otp.commands import check_code, issue_code
 from services.identity.authentication.otp.domain import Recipient
 from services.identity.core.key_derivation import Keys

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import expect
 
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as persons

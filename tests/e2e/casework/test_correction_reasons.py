@@ -8,7 +8,7 @@ import uuid
 import pytest
 from playwright.sync_api import expect
 
-from contracts.correction_reasons import INCOMPLETE, WORDS
+from onehall.contracts.correction_reasons import INCOMPLETE, WORDS
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.casework import decide
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401 - fixtures

@@ -7,9 +7,9 @@ from uuid import uuid4
 import httpx2
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed
 from gateway.rpc.calls import fields_of, result_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed
 from tests.support.servers.processes import SLOW
 
 pytestmark = [pytest.mark.long, pytest.mark.no_retry]

@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from contracts.id_numbers import as_typed
+from onehall.contracts.id_numbers import as_typed
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, at_counter, history
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures

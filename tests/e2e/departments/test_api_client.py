@@ -8,7 +8,16 @@ from collections.abc import Callable
 import pytest
 
 from cli.demo.stories import PASSWORD, SECRET
-from departments import AccessRefused, Api, ClientCredentials, Conflict, NotFound, NotPermitted, PersonToken, Problem
+from onehall.departments import (
+    AccessRefused,
+    Api,
+    ClientCredentials,
+    Conflict,
+    NotFound,
+    NotPermitted,
+    PersonToken,
+    Problem,
+)
 from services.identity.demo import PARTICULARS
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF

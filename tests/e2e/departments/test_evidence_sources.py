@@ -14,8 +14,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from cli.demo.stories import SECRET
-from departments import ClientCredentials, Subscriber
-from departments.answers import Answers
+from onehall.departments import ClientCredentials, Subscriber
+from onehall.departments.answers import Answers
 from onehall.local.fakes.evidence_registries import BIRTHS
 from onehall.local.platform import Platform
 from tests.support.e2e.subscriptions import reading

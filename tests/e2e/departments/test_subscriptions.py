@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from cli.demo.stories import SECRET
-from departments import BrokerUnreachable, ClientCredentials, QueueNotFound, Subscriber
+from onehall.departments import BrokerUnreachable, ClientCredentials, QueueNotFound, Subscriber
 from tests.support.e2e.subscriptions import reading
 from tests.support.servers.processes import wait_until
 

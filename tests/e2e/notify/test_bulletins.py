@@ -14,8 +14,8 @@ import pytest
 
 from chassis.db.database import Database
 from cli.demo.stories import ITEM, PASSWORD
-from contracts.envelope import Envelope
-from contracts.events import ItemChanged
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import ItemChanged
 from services.notify.bulletins import commands
 from tests.support.factories.sample_files import PDF, picture
 from tests.support.factories.videos import track, video

@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pika
 
-from contracts.broker_accounts import rpc_queue
+from onehall.contracts.broker_accounts import rpc_queue
 from onehall.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until

@@ -11,8 +11,8 @@ import psycopg2
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from contracts import topology
 from deploy.check import prometheus
+from onehall.contracts import topology
 from onehall.local.state import ROOT
 from tests.support.servers.processes import wait_until
 

@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from contracts.questions import Form
-from contracts.typed_forms import as_meant
 from gateway.pages.forms.fields import posted_values
 from gateway.pages.forms.formulas import formulas_of
 from gateway.web.templates import STATIC
+from onehall.contracts.questions import Form
+from onehall.contracts.typed_forms import as_meant
 from tests.support.cases.company_item import company_answers, company_item, field, text
 from tests.support.e2e.pages import SHARED
 from tests.support.gateway.applicant_client import KEY, FakeDraft

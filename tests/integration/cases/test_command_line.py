@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.integrations.subscriptions import commands
 from tests.support.servers.command_line import call_command

@@ -13,9 +13,9 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 from stdnum import luhn
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,
     InvalidInput,
@@ -24,7 +24,7 @@ from contracts.errors import (
     NotPermitted,
     StepUpRequired,
 )
-from contracts.events import RatingGiven, RectificationOpened
+from onehall.contracts.events import RatingGiven, RectificationOpened
 from services.cases.casework import case_actions, case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped

@@ -6,8 +6,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import DEREGISTERED, OWN_CASE, PERSONS_ONLY, InvalidInput, NotFound, NotPermitted, TooManyDrafts
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import (
+    DEREGISTERED,
+    OWN_CASE,
+    PERSONS_ONLY,
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    TooManyDrafts,
+)
 from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

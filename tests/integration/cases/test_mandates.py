@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import assignable_officers

@@ -7,7 +7,7 @@ from openpyxl import load_workbook
 from sqlalchemy import text
 
 from cli.commands.city_workbook import Databases
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import SHEETS, largest, workbook
 from tests.support.servers.command_line import call_command

@@ -11,10 +11,10 @@ from sqlalchemy import text
 from cli.demo import sample_messages
 from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
 from cli.demo.sample_year import count, have_written, last_month
-from contracts.actors import Actor
-from contracts.id_numbers import with_check_digit
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings, top_findings
+from onehall.contracts.actors import Actor
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.reports.findings import aggregation
 from services.cases.reports.findings.queries import get_findings
 from services.rating.topics import store as topic_store

@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from contracts import topology
+from onehall.contracts import topology
 from tests.support.messaging.subscriptions import Subscription
 from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import running, wait_until

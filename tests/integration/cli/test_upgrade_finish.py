@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from cli.common import process_status, unfinished_upgrade
 from cli.common.process_status import ProcessStatus
-from contracts.release import VERSION
+from onehall.contracts.release import VERSION
 from services.cases.catalogue import publishing, yaml_loader
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.core.partners import store as partners

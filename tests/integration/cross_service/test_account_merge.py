@@ -11,9 +11,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import AccountsJoined, ApplicantJoined
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import AccountsJoined, ApplicantJoined
 from services.cases import account_merge, personal_data_export
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import CaseSubmitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseSubmitted
 from services.cases.casework import case_actions
 from services.cases.core.handling import assignable_officers
 from services.cases.filing import application_checks, submission

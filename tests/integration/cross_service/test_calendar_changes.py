@@ -12,7 +12,7 @@ from chassis.domain import deadline_recalculation
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, UniformCalendars
 from chassis.domain.places import Office
 from chassis.domain.working_days import WEEKDAYS
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import Places

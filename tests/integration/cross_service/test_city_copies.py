@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from chassis.domain import city_replica
 from chassis.domain.city_replica import CityCopy
-from contracts.envelope import MAX_BYTES, Envelope
+from onehall.contracts.envelope import MAX_BYTES, Envelope
 from services.cases.city.announcement import announce
 from tests.support.gateway.city import make_city, named
 

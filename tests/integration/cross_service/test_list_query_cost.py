@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases import personal_data_export
 from services.cases.casework import case_file, joint_case_file
 from services.cases.casework.second_officer_confirmation import queries as second_officer_queries

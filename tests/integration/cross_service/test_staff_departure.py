@@ -9,10 +9,10 @@ from sqlalchemy import text
 
 from chassis.domain import staff_posts
 from chassis.domain.places import Hall
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.events import StaffAppointed, StaffLeft
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.events import StaffAppointed, StaffLeft
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places

@@ -13,12 +13,12 @@ import pika
 import pytest
 
 from chassis.messaging import broker_topology
-from contracts import topology
-from contracts.envelope import Envelope
-from departments import AccessRefused, BrokerUnreachable, ClientCredentials, ProviderUnreachable
-from departments.answers import Answers
-from departments.credentials import AccessToken
-from departments.errors import AnswerNotSendable
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
+from onehall.departments import AccessRefused, BrokerUnreachable, ClientCredentials, ProviderUnreachable
+from onehall.departments.answers import Answers
+from onehall.departments.credentials import AccessToken
+from onehall.departments.errors import AnswerNotSendable
 from onehall.local.environment import broker_account
 from onehall.local.platform import Platform
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys

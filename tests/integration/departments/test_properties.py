@@ -7,8 +7,8 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from contracts.envelope import Envelope
-from departments import MemoryDedupe, Subscriber
+from onehall.contracts.envelope import Envelope
+from onehall.departments import MemoryDedupe, Subscriber
 from tests.support.messaging.department_broker import Proxy, Queue, event, running
 from tests.support.servers.processes import wait_until
 

@@ -13,7 +13,7 @@ from urllib.parse import quote, urlsplit
 import httpx2
 import pytest
 
-from departments import AccessRefused, ClientCredentials, InvalidAddress, Subscriber, credentials, feed, renewal
+from onehall.departments import AccessRefused, ClientCredentials, InvalidAddress, Subscriber, credentials, feed, renewal
 from onehall.local.platform import Platform
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Command, Department, Proxy, Queue, event, numbers, running

@@ -20,8 +20,8 @@ import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
-from contracts.envelope import Envelope
-from departments import (
+from onehall.contracts.envelope import Envelope
+from onehall.departments import (
     ApiUnreachable,
     BrokerUnreachable,
     InvalidAddress,
@@ -30,8 +30,8 @@ from departments import (
     Subscriber,
     TryLater,
 )
-from departments.credentials import AccessToken
-from departments.feed import Feed
+from onehall.departments.credentials import AccessToken
+from onehall.departments.feed import Feed
 from tests.support.messaging.department_broker import Command, Department, Proxy, Queue, event, numbers, running
 from tests.support.servers.processes import SLOW, wait_until
 

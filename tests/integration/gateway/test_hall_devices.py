@@ -13,8 +13,8 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.domain import opening_hours
 from chassis.util import clock
-from contracts.errors import ServiceUnavailable
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import ServiceUnavailable
 from services.cases.hall_queue import line_schedule, store
 from tests.support.checks.openapi_conformance import Description
 from tests.support.gateway.channels import session_of

@@ -15,8 +15,8 @@ import httpx2
 import pytest
 
 from chassis.db.database import Database
-from contracts.actors import WORK_SCOPE
-from contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.actors import WORK_SCOPE
+from onehall.contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources import agreement_commands

@@ -8,7 +8,7 @@ import eventlet  # noqa: F401
 import pytest
 from playwright.sync_api import expect
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import browser, follow, visiting  # noqa: F401 - fixtures
 from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME

@@ -17,7 +17,7 @@ from sqlalchemy import text
 
 from cli.common import city_context
 from cli.demo import production_guard
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.identity.core import store
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess

@@ -6,7 +6,7 @@ import secrets
 
 import pytest
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.authentication.sessions.queries import get_session
 from services.identity.authentication.upstreams import login_buttons
 from services.identity.core.identifiers import store as persons

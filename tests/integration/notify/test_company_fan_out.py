@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.envelope import Envelope
-from contracts.events import CompanyMembersChanged
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CompanyMembersChanged
 from services.notify import company_fan_out, deliveries, inbox_threads, store
 from services.notify.applicant_reached_reports import report_changes
 from services.notify.domain import NOTIFICATION_CHANNELS

@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify import store as messages
 from services.notify.custom_templates import commands
 from services.notify.custom_templates.cache import TemplateCache

@@ -8,10 +8,10 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text, update
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import NotPermitted
-from contracts.events import CaseSubmitted, RatingInvited, RectificationAnswered
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.events import CaseSubmitted, RatingInvited, RectificationAnswered
 from services.notify import commands, delivery_receipts, delivery_tracking, store
 from services.notify.channels.base import Receipt
 from services.notify.domain import MAIL

@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
-from contracts.envelope import Envelope
-from contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
 from services.notify import queries, store
 from services.notify.contact_and_case_client import DirectoryUnavailable
 from services.notify.deliveries import NOTIFICATION

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from chassis.db.database import Database
-from contracts import security
-from contracts.envelope import Envelope
-from contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested
+from onehall.contracts import security
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested
 from services.notify import commands, inbox_threads, store
 from services.notify.domain import INBOX
 from tests.support.checks.sql_counter import counting

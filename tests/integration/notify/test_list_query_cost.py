@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
 from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.yaml_loader import shipped

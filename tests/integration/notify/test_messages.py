@@ -14,10 +14,10 @@ from sqlalchemy import select, text
 
 from chassis.db.database import Database
 from chassis.messaging import inbox as inbox_of_events
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.events import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import (
     AccountRegistered,
     CaseAccepted,
     CaseEvent,

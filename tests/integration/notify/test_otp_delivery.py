@@ -17,10 +17,10 @@ from pydantic import SecretStr
 from sqlalchemy import select
 
 from chassis.db.database import Database
-from contracts import security
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import CodeIssued, SecurityChanged
+from onehall.contracts import security
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CodeIssued, SecurityChanged
 from onehall.local.fakes import sms_provider
 from services.notify import commands, store
 from services.notify.deliveries import NOTIFICATION

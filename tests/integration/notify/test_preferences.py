@@ -17,7 +17,7 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.db.database import Database
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify import delivery_tracking, store
 from services.notify.bounces import store as bounces
 from services.notify.bounces.dsn_parser import Report

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
-from contracts.envelope import Envelope
-from contracts.events import (
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import (
     RaterAnswered,
     RaterAsked,
     RectificationAnswered,

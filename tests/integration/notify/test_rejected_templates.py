@@ -15,7 +15,7 @@ import smpp34
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.notify import delivery_tracking, store
 from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates import store as texts

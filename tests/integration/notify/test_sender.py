@@ -14,7 +14,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
 from services.notify.deliveries import NOTIFICATION

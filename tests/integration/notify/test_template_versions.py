@@ -13,7 +13,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from chassis.migrate import migrate
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from onehall.local import database as local
 from onehall.local.platform import Platform
 from services.notify import queries, store, template_versions

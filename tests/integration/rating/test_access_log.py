@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.envelope import Envelope
-from contracts.errors import NotFound
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import NotFound
 from services.rating import queries as ratings
 from services.rating.encounters import queries as encounters
 from services.rating.messages import actions, submission

@@ -16,8 +16,8 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.runtime.service import ANONYMOUS
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
 from services.rating.encounters import anonymous_author_access, case_rating_commands
 from services.rating.rectifications import anonymous_follow_up

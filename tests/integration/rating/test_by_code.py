@@ -9,10 +9,10 @@ from sqlalchemy import text
 
 import services.rating
 from chassis.runtime.service import ANONYMOUS
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import NotFound
-from contracts.events import ApplicantJoined
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import ApplicantJoined
 from services.rating.encounters import commands as encounters
 from services.rating.rectifications import commands, queries
 from tests.support.rating.encounters import Case

@@ -12,10 +12,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor, Mandate
-from contracts.envelope import Envelope
-from contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
-from contracts.events import CaseClosed
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import CaseClosed
 from services.rating import queries
 from services.rating.encounters import case_rating_commands
 from services.rating.statistics.queries import get_released

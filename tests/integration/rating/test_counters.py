@@ -12,10 +12,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.migrate import migrate
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import CaseAlreadyRated
-from contracts.events import CaseClosed
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import CaseAlreadyRated
+from onehall.contracts.events import CaseClosed
 from services.rating.encounters import case_rating_commands
 from services.rating.encounters.commands import save_encounter
 from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket

@@ -11,9 +11,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.runtime.service import ANONYMOUS
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands
 from services.rating import queries
 from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands

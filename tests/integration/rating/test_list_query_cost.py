@@ -3,7 +3,7 @@
 import uuid
 from datetime import date
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.encounters import queries, venues
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications.queries import list_rectifications

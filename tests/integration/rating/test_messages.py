@@ -10,9 +10,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain import masking, staff_posts
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,
     InvalidInput,
@@ -22,7 +22,7 @@ from contracts.errors import (
     TextChanged,
     TooManyAttempts,
 )
-from contracts.events import StaffAppointed, StaffLeft
+from onehall.contracts.events import StaffAppointed, StaffLeft
 from services.rating.messages import actions, name_review, queries, store, submission
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.messages import DAY, MONDAY, Hall

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.runtime.service import ANONYMOUS
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.rating.encounters import anonymous_author_access
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.messages import actions, submission

@@ -9,7 +9,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters, queries, snapshots
 from services.rating.statistics.counters import SCORES

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 from services.rating.rectifications.domain import ACTIONS, DECISIONS
 from tests.support.rating.rectifications import Office
 

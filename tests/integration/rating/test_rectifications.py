@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.calendars import published
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.rating.rectifications import commands, queries
 from tests.support.rating.rectifications import Office, staff
 

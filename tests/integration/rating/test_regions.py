@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from chassis.domain import places as known_places
 from chassis.domain.region_filter import in_area
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.regions import area_of, is_competent
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import area_of, is_competent
 from services.rating import queries as ratings
 from services.rating.encounters import venues
 from services.rating.encounters.queries import list_anonymous_ratings

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.topics import queries, store
 from services.rating.topics.grouping import MIN_PEOPLE, group

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.masking import Masked
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.rating.topics import nightly_job, queries
 from tests.support.rating.topics import Office
 from tests.support.rating.transactions import rating_transaction

@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.runtime.service import ANONYMOUS
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted
 from services.rating.encounters import anonymous_author_access, burst_detection, queries, venues
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications import commands as steps

@@ -7,8 +7,8 @@ from datetime import timedelta
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.envelope import Envelope
 from services.cases.casework import case_actions
 from services.cases.casework.appointments import commands as appointments
 from services.cases.casework.progress import store as progress

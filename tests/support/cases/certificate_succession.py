@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid
 from datetime import UTC, datetime
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
 from services.cases.documents.results import commands as results
 from services.cases.documents.results import queries

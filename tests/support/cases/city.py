@@ -9,7 +9,7 @@ from pydantic import SecretStr
 
 from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases import city_entrypoints
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.city.cache import LiveCity

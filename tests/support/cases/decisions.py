@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.rules.workflow.case import Case
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

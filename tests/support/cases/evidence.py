@@ -9,7 +9,7 @@ from functools import partial
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.evidence import applicant_decisions, consent, queries

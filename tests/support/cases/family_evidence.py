@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions, case_file
 from services.cases.core import store as cases
 from services.cases.core.handling import deadline_timers

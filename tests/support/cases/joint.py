@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions, joint_case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.attachments import commands as attachments

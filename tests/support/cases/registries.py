@@ -13,8 +13,8 @@ from functools import partial
 import pytest
 from sqlalchemy import select, text
 
-from contracts.actors import Actor
-from contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.actors import Actor
+from onehall.contracts.evidence import ANSWER_SCOPE
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from services.cases.catalogue.registry_kinds import kind_of

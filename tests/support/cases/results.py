@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION

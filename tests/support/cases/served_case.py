@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.casework import case_file, one_step_decision
 from services.cases.casework.step_records.commands import save_step_record
 from services.cases.catalogue.in_memory import Catalogue

@@ -9,8 +9,8 @@ from datetime import UTC, datetime, timedelta
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
-from contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.actors import Actor
+from onehall.contracts.evidence import ANSWER_SCOPE
 from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import read_folder

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from chassis.db.database import Database, Session
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.transaction import Transaction

@@ -10,7 +10,7 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION

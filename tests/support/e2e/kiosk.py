@@ -12,7 +12,7 @@ import pytest
 
 from chassis.db.database import Database
 from cli.demo.stories import PASSWORD
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as identifiers

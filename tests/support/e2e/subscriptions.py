@@ -6,7 +6,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from departments import Subscriber
+from onehall.departments import Subscriber
 
 
 class ReceivedEvents:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from contracts.topology import SERVICES, processes, publishers
+from onehall.contracts.topology import SERVICES, processes, publishers
 from tests.support.servers.debian_servers import require_command
 
 MINUTES = 300

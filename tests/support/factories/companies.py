@@ -3,7 +3,7 @@
 import secrets
 import string
 
-from contracts.credit_codes import credit_code
+from onehall.contracts.credit_codes import credit_code
 
 
 def new_credit_code() -> str:

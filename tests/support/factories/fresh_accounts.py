@@ -14,7 +14,7 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity import demo
 from services.identity.core.account_creation import register_account
 from services.identity.core.assurance import CHECKED

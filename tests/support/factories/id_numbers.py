@@ -4,8 +4,8 @@ import itertools
 import secrets
 from datetime import date, timedelta
 
-from contracts.credit_codes import credit_code
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.credit_codes import credit_code
+from onehall.contracts.id_numbers import with_check_digit
 
 _DAYS = itertools.count(secrets.randbelow(25_000))
 _SERIALS = itertools.count(secrets.randbelow(1_000))

@@ -3,8 +3,8 @@
 import uuid
 from datetime import UTC, datetime, timedelta
 
-from contracts.envelope import Envelope
-from contracts.events import TicketChanged
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import TicketChanged
 
 
 def ticket_changed(

@@ -13,9 +13,9 @@ import psycopg2
 
 from chassis.messaging import broker_topology
 from chassis.webhooks import signing_secrets
-from contracts import topology
-from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope
-from contracts.events import CaseAccepted, CaseSubmitted
+from onehall.contracts import topology
+from onehall.contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope
+from onehall.contracts.events import CaseAccepted, CaseSubmitted
 
 OWNER = "civil-affairs"
 

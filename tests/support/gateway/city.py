@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.city import City, Directory, Site, Text, office_code
 from gateway import city
+from onehall.contracts.city import City, Directory, Site, Text, office_code
 
 
 def named(simplified: str, traditional: str | None = None, english: str | None = None) -> Text:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.id_numbers import with_check_digit
 from tests.support.gateway.applicant_client import EN, KEY, Filled
 from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
 

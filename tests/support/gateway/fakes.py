@@ -18,13 +18,13 @@ from joserfc.jwk import ECKey, KeySet
 
 from chassis.domain.case_responses import CaseDetail, CaseFile, CaseRow, DocumentsView, HistoryEntry
 from chassis.webhooks.ssrf_guard import HostNotFound
-from contracts.actors import Actor
-from contracts.files import MAX_BYTES
 from gateway.app import create_app
 from gateway.http.head_requests import require_read_only
 from gateway.rpc.calls import Call, Calls
 from gateway.settings import GatewaySettings
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
+from onehall.contracts.actors import Actor
+from onehall.contracts.files import MAX_BYTES
 from tests.support.gateway.template_cache import cache_templates
 
 cache_templates()

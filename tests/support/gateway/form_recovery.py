@@ -9,8 +9,8 @@ from urllib.parse import parse_qs, quote, urlsplit
 
 import httpx2
 
-from contracts.errors import NotFound, NotPermitted, SessionEnded
 from gateway.rpc.calls import Call
+from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from tests.support.gateway.applicant_client import FakeDraft
 from tests.support.gateway.fakes import BASE, FILE, FakeRpc, answer_jwks, make_gateway_client, make_token
 

@@ -6,8 +6,8 @@ import json
 from html.parser import HTMLParser
 from typing import Any
 
-from contracts.actors import Actor
 from gateway.rpc.calls import Call
+from onehall.contracts.actors import Actor
 from tests.support.cases.city import Replica
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 

@@ -6,7 +6,7 @@ from copy import deepcopy
 from html.parser import HTMLParser
 from typing import Any
 
-from contracts.errors import TextChanged
+from onehall.contracts.errors import TextChanged
 from services.cases.item_editing.validation_errors import problems_of
 from tests.support.gateway.sessions import signed_in
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core import store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as persons

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.upstreams import commands, encrypted_response, login_buttons, store
 from services.identity.authentication.upstreams.base import Person

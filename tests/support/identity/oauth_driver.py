@@ -17,7 +17,7 @@ from joserfc import jws, jwt
 from joserfc.jwk import ECKey, RSAKey
 
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity import commands, demo
 from services.identity.authentication.counter_presence import commands as presence
 from services.identity.authentication.counter_presence.domain import TOKEN_TYPE

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import SYSTEM
+from onehall.contracts.actors import SYSTEM
 from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague

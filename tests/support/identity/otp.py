@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.authentication.auth_factors import recovery_codes, store
 from services.identity.authentication.otp import queries as code_queries
 from services.identity.login import by_otp, two_factor

@@ -9,8 +9,8 @@ from typing import Any
 from sqlalchemy import select, text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
-from contracts.errors import NotFound, SignInRefused
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, SignInRefused
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.auth_factors.domain import KEY_PURPOSE

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pyotp
 from sqlalchemy import select
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.otp.queries import get_codes
 from services.identity.authentication.otp.tables import one_time_codes as codes

@@ -20,10 +20,10 @@ from urllib.parse import urlsplit
 import pika
 
 from chassis.messaging import broker_topology
-from contracts.envelope import REPLAY_HEADER, Envelope
-from contracts.events import CaseSubmitted
-from contracts.topology import subscription_queue
-from departments import Subscriber
+from onehall.contracts.envelope import REPLAY_HEADER, Envelope
+from onehall.contracts.events import CaseSubmitted
+from onehall.contracts.topology import subscription_queue
+from onehall.departments import Subscriber
 from tests.support.servers.processes import SLOW
 
 HEARTBEAT_FRAME = b"\x08\x00\x00\x00\x00\x00\x00\xce"

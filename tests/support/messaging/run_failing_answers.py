@@ -1,6 +1,6 @@
 """A service that behaves like `failing_rating`, and also gets the answers to requests for evidence."""
 
-from contracts import topology
+from onehall.contracts import topology
 
 topology.SUBSCRIPTIONS["rating"] += (topology.ANSWERS,)
 

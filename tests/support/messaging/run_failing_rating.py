@@ -1,7 +1,7 @@
 """`rating` with a handler that fails for some cases, and with short retries. It shows how the bus deals with
 failures."""
 
-from contracts import topology
+from onehall.contracts import topology
 
 topology.RETRY_DELAYS = (0.1, 0.2)
 

@@ -14,11 +14,11 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.messaging import broker_topology, outbox, replays
-from contracts import topology
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
-from contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
-from contracts.filters import EventFilter
+from onehall.contracts import topology
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
+from onehall.contracts.filters import EventFilter
 from tests.support.servers.processes import wait_until
 
 _ADD = text(

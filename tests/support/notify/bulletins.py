@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.notify.bulletins import commands, files, queries, validation
 from services.notify.bulletins.public_search import Filters
 

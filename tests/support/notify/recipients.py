@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.db.database import Database
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter

@@ -5,9 +5,9 @@ import uuid
 from datetime import UTC, datetime
 from itertools import count
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import EVENT_OF_TYPE
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import EVENT_OF_TYPE
 from services.rating.encounters import commands, queries
 from services.rating.encounters.case_rating_commands import invite_to_rate, wait_for_decision
 from services.rating.encounters.coercion_flags import Origin

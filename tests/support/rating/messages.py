@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets import commands as ticket_commands
 from services.rating.messages import actions, queries, submission
 from services.rating.messages.events import emit_escalated

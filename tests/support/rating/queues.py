@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from contracts import topology
+from onehall.contracts import topology
 
 # the same settings as in the service of these tests
 DELAYS = (0.1, 0.2)

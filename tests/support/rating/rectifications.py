@@ -10,8 +10,8 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
-from contracts.actors import SYSTEM, Actor
-from contracts.envelope import Envelope
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.envelope import Envelope
 from services.rating import rating_side_effects
 from services.rating.rating_record import Opinion
 from services.rating.rectifications import commands, queries, store

@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid
 from datetime import date, timedelta
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.rating.messages import submission
 from services.rating.topics import queries, store
 from services.rating.topics.grouping import MIN_PEOPLE, group

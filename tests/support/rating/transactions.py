@@ -8,7 +8,7 @@ from pydantic import SecretStr
 
 from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
 

@@ -8,7 +8,7 @@ from urllib.parse import quote
 from psycopg2 import sql
 
 from chassis.messaging import management_api
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW

@@ -34,7 +34,7 @@ from cli.doctor.command import (
     _about_stand_ins,
 )
 from cli.doctor.dependency_reports import DependencyReport, current_failure
-from contracts import topology
+from onehall.contracts import topology
 
 NOW = datetime.now(UTC)
 

@@ -16,7 +16,7 @@ from chassis.broker_definitions import definitions
 from chassis.config.hardening_checks import BROKER_RIGHTS
 from cli.common.output import State
 from cli.doctor import command, hardening, network_policies
-from contracts.broker_accounts import NAMES, accounts
+from onehall.contracts.broker_accounts import NAMES, accounts
 from services.identity.broker import permissions
 
 BASE = Path("deploy/k8s/base/network.yaml")

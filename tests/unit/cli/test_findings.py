@@ -15,7 +15,7 @@ from cli.common import findings
 from cli.common.findings import Finding
 from cli.common.output import State, print_and_exit
 from cli.doctor import impact
-from contracts import topology
+from onehall.contracts import topology
 
 FOUND_BY = (
     "doctor/command",

@@ -14,8 +14,8 @@ from bench import costs_file
 from chassis.util.yaml_files import read_shipped
 from cli.sizing import command
 from cli.sizing.command import Use, compute
-from contracts import topology
 from deploy.check import kustomize
+from onehall.contracts import topology
 
 COSTS = read_shipped(command.COSTS)
 PROCESSES = {process.name for process in topology.processes() if not process.is_optional}

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.events import CaseClosed
-from contracts.filters import MOST_PATTERNS, TYPES, EventFilter, TooManyPatterns, matches
+from onehall.contracts.events import CaseClosed
+from onehall.contracts.filters import MOST_PATTERNS, TYPES, EventFilter, TooManyPatterns, matches
 
 KEY = "case.submitted.civil-affairs.511602.confirmation.residence-permit"
 WORD = st.sampled_from(["case", "submitted", "a", "b-c", "511602", "-"])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.typed_forms import as_meant
+from onehall.contracts.typed_forms import as_meant
 
 PHONE = {"type": "string", "pattern": "^1[3-9][0-9]{9}$"}
 ID_NUMBER = {"type": "string", "pattern": "^[0-9]{17}[0-9X]$"}

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts import typed
-from contracts.errors import InvalidInput
-from contracts.id_numbers import birth_date, id_number, with_check_digit
+from onehall.contracts import typed
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.id_numbers import birth_date, id_number, with_check_digit
 
 PHONES = {
     "+8613912345678": [

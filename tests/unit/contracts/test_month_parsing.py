@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.reports.statistics.params import read_month
 from services.rating.statistics.validation import month_of
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from contracts.telephones import LONGEST, telephone
-from contracts.typed_forms import as_meant
+from onehall.contracts.telephones import LONGEST, telephone
+from onehall.contracts.typed_forms import as_meant
 from services.cases.catalogue.yaml_loader import shipped
 
 MEANT = [

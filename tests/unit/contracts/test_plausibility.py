@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from contracts.doubts import find_doubts
-from contracts.doubts.words import is_name
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.doubts import find_doubts
+from onehall.contracts.doubts.words import is_name
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.yaml_loader import shipped
 
 CATALOGUE = shipped()

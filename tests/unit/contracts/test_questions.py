@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from contracts.doubts import Doubt, find_doubts
-from contracts.questions import Condition, Form, flatten, unflatten
-from contracts.typed_forms import as_meant
+from onehall.contracts.doubts import Doubt, find_doubts
+from onehall.contracts.questions import Condition, Form, flatten, unflatten
+from onehall.contracts.typed_forms import as_meant
 from tests.support.cases.company_item import company_answers, company_item, field
 from tests.support.repository import ROOT
 

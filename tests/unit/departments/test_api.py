@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from departments import (
+from onehall.departments import (
     Api,
     ApiUnreachable,
     ClientCredentials,

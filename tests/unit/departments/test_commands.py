@@ -9,10 +9,10 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from departments.__main__ import main as subscribe
-from departments.answering import main as answer
-from departments.dead import main as dead
-from departments.triggering import main as trigger
+from onehall.departments.__main__ import main as subscribe
+from onehall.departments.answering import main as answer
+from onehall.departments.dead import main as dead
+from onehall.departments.triggering import main as trigger
 
 BROKER = ("--amqp-uri", "amqps://broker.hall.example:5671")
 WHO = ("--client-id", "dept-health")

@@ -7,8 +7,15 @@ from http.server import ThreadingHTTPServer
 
 import pytest
 
-from departments import AccessRefused, ClientCredentials, InvalidAddress, ProviderUnreachable, Subscriber, credentials
-from departments.servers import Server
+from onehall.departments import (
+    AccessRefused,
+    ClientCredentials,
+    InvalidAddress,
+    ProviderUnreachable,
+    Subscriber,
+    credentials,
+)
+from onehall.departments.servers import Server
 from tests.support.fakes.oauth_provider import Provider, serving
 
 SECRET = "s3cret:+/%ü"

@@ -8,8 +8,8 @@ from time import time
 
 import pytest
 
-from departments import BusError
-from departments.dedupe import Dedupe, MemoryDedupe, SqliteDedupe, part_of
+from onehall.departments import BusError
+from onehall.departments.dedupe import Dedupe, MemoryDedupe, SqliteDedupe, part_of
 
 
 @pytest.fixture(params=["memory", "sqlite"])

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from departments.lines import Lines
+from onehall.departments.lines import Lines
 
 EVENT, NEXT = '{"subject":"事项"}', '{"subject":"next"}'
 

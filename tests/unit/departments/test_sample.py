@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
-from departments.sample import decide, main, open_database, poll_photos, save, send, take
+from onehall.departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
+from onehall.departments.sample import decide, main, open_database, poll_photos, save, send, take
 from services.cases.rules.workflow.states import ACTIONS
 from tests.support.messaging.department_broker import event
 

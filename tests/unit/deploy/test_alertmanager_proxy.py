@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from contracts.proxies import proxy_for
+from onehall.contracts.proxies import proxy_for
 from onehall.local.state import ROOT
 
 URLS = (

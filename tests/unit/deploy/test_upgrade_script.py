@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from contracts import topology
+from onehall.contracts import topology
 from tests.chaos.support import upgrade_order
 from tests.support.repository import ROOT
 

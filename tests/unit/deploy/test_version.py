@@ -12,9 +12,9 @@ from click.testing import CliRunner
 
 from chassis.observability import statusz
 from cli.__main__ import onehall
-from contracts.release import COMMIT, UNKNOWN, VERSION, commit
-from departments import __main__ as subscribe
-from departments import answering, dead, triggering
+from onehall.contracts.release import COMMIT, UNKNOWN, VERSION, commit
+from onehall.departments import __main__ as subscribe
+from onehall.departments import answering, dead, triggering
 from tests.support.repository import ROOT
 
 SHA = "0123456789abcdef0123456789abcdef01234567"
@@ -48,8 +48,8 @@ def test_the_changelog_begins_with_the_current_release():
 
 
 def copy_of_the_module(folder):
-    (folder / "contracts").mkdir(parents=True)
-    return runpy.run_path(shutil.copy(ROOT / "contracts" / "release.py", folder / "contracts"))
+    (folder / "onehall/contracts").mkdir(parents=True)
+    return runpy.run_path(shutil.copy(ROOT / "onehall/contracts" / "release.py", folder / "onehall/contracts"))
 
 
 @pytest.mark.parametrize(

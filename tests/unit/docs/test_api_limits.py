@@ -7,8 +7,6 @@ import re
 import pytest
 
 from chassis.db.rate_limits import Rule
-from contracts import errors, files, filters
-from contracts.questions import DEFAULT_ROWS, MAX_ROWS
 from gateway import input_limits
 from gateway.files import multipart, type_detection, upload_streaming, zip_validation
 from gateway.files.errors import FileRefused
@@ -18,6 +16,8 @@ from gateway.http import uvicorn_protocol
 from gateway.i18n import CATALOGUES
 from gateway.problems import describe_error
 from gateway.web import csrf_and_security_headers
+from onehall.contracts import errors, files, filters
+from onehall.contracts.questions import DEFAULT_ROWS, MAX_ROWS
 from services.cases.casework.progress.codes import PROGRESS_CASE, PROGRESS_IP
 from services.cases.core.handling import notes
 from services.cases.documents.attachments import domain as attachments

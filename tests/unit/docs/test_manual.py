@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from cli.__main__ import onehall
-from contracts.topology import processes
+from onehall.contracts.topology import processes
 from tests.support.repository import ROOT
 
 PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")]

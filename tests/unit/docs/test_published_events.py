@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from contracts.topology import events_of, sources
+from onehall.contracts.topology import events_of, sources
 from tests.support.repository import ROOT
 
 PAGE = ROOT / "docs/develop/architecture.md"

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ServiceUnavailable
 from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import Call, Calls, InternalError
 from gateway.usecases.message_routing import list_recipients
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.department_messages import THREAD
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client

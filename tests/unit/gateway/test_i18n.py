@@ -13,9 +13,6 @@ import pytest
 import yaml
 
 from chassis.webhooks.sender import ERRORS
-from contracts import access, topology
-from contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
-from contracts.errors import ERROR_OF_PATH
 from gateway.api.authentication import SCOPES
 from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
 from gateway.exports import cases_xlsx
@@ -31,6 +28,9 @@ from gateway.pages.feedback import xlsx_exports
 from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
+from onehall.contracts import access, topology
+from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
+from onehall.contracts.errors import ERROR_OF_PATH
 from services.cases.documents.evidence.unusable_consents import REASONS
 from services.cases.documents.results import domain as results
 from services.cases.lists.my_cases import domain as overview

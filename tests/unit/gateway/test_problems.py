@@ -7,10 +7,10 @@ import json
 import pytest
 
 from chassis.util.pagination import invalid_cursor
-from contracts import errors
-from contracts.errors import ERROR_OF_PATH
 from gateway.problems import PROBLEM_OF_ERROR, pointer, problem_of
 from gateway.rpc import InternalError
+from onehall.contracts import errors
+from onehall.contracts.errors import ERROR_OF_PATH
 from tests.support.gateway.api import make_described_gateway
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 

@@ -3,8 +3,8 @@
 import asyncio
 from types import SimpleNamespace
 
-from contracts.errors import ServiceUnavailable
 from gateway import startup_report
+from onehall.contracts.errors import ServiceUnavailable
 
 
 def test_startup_report_is_retried_with_exponential_backoff(monkeypatch):

@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local import monitoring
 from onehall.local.platform import Platform
 from onehall.local.state import State, ports_for

@@ -1,6 +1,6 @@
 """What a local platform loads while its broker starts."""
 
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local.state import State, ports_for
 from onehall.local.supervisor_config import all_programs, before_broker
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.notify import receipt_callbacks
 from services.notify.channels.base import Receipt
 

@@ -10,9 +10,9 @@ import pytest
 
 from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
-from contracts import security
-from contracts.events import EVENTS
 from gateway.i18n import CATALOGUES
+from onehall.contracts import security
+from onehall.contracts.events import EVENTS
 from services.notify.account_rendering import render_code, render_invitation, render_security, render_security_mail
 from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.domain import Form

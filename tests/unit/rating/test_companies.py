@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import NotPermitted
 from services.rating.domain import may_see
 from services.rating.encounters.domain import require_rater
 from services.rating.messages.domain import require_writer

@@ -1,7 +1,7 @@
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import CaseNotClosed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from services.rating import domain
 
 ALICE = Actor(subject="alice", client="web")

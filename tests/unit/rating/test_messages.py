@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.rating.feedback_tickets.domain import MESSAGE, OVERDUE, Ticket
 from services.rating.messages import domain
 from services.rating.messages.domain import Message

@@ -12,7 +12,6 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftSummary
 from chassis.util import clock
-from contracts.errors import StepUpRequired, TooManyDrafts
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
@@ -22,6 +21,7 @@ from gateway.rpc_methods import cases, identity
 from gateway.usecases.prefill import begin_draft, source_of
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
+from onehall.contracts.errors import StepUpRequired, TooManyDrafts
 
 router = APIRouter(prefix="/apply")
 from_item = APIRouter(prefix="/items")

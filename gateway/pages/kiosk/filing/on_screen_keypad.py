@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.questions import flatten
 from gateway.pages.forms.fields import Field
+from onehall.contracts.questions import flatten
 
 _MAX_LENGTH: Final = 15
 _ID_NUMBER: Final = "id_number"

@@ -12,7 +12,6 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile, CaseView
-from contracts.errors import ActionNotAllowed
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.template_context import qr, script_of
 from gateway.pages.cases import status_text
@@ -20,6 +19,7 @@ from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import ActionNotAllowed
 
 router = APIRouter(prefix="/print")
 

@@ -12,8 +12,6 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile
-from contracts.errors import NotFound
-from contracts.questions import Form
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
@@ -22,6 +20,8 @@ from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_r
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
 from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import NotFound
+from onehall.contracts.questions import Form
 
 router = APIRouter(prefix="/drafts")
 

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
-from contracts.events import CorrectionRequested
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.events import CorrectionRequested
 from services.cases.casework.applicant_contact.queries import require_sender
 from services.cases.casework.reminders import commands as reminders
 from services.cases.core import store

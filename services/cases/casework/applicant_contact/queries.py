@@ -8,10 +8,10 @@ from typing import Final
 
 from chassis.domain.audit_log import DataAccess, Viewer, record_all
 from chassis.domain.case_responses import CallView
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.events import DataViewed
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.events import DataViewed
 from services.cases.core import contact_details, store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number

@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.db import feature_gates
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
-from contracts.events import QuestionAnswered, QuestionAsked
-from contracts.files import ANSWER_PHOTO
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
+from onehall.contracts.events import QuestionAnswered, QuestionAsked
+from onehall.contracts.files import ANSWER_PHOTO
 from services.cases.casework.applicant_questions.queries import EVENTS, photo_code, role_to_answer, role_to_ask
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, deadline_timers, idempotency

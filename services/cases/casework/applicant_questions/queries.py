@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from chassis.domain.case_responses import HistoryEntry, QuestionThread
-from contracts.actors import Actor
-from contracts.events import QuestionAnswered, QuestionAsked
-from contracts.files import ANSWER_PHOTO
+from onehall.contracts.actors import Actor
+from onehall.contracts.events import QuestionAnswered, QuestionAsked
+from onehall.contracts.files import ANSWER_PHOTO
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.views import attachment_view
 from services.cases.rules.workflow import permissions, roles, states

@@ -9,8 +9,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
-from contracts.events import CaseSuspended
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.events import CaseSuspended
 from services.cases.casework.appointments import scheduling_warnings
 from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.reminders import commands as reminders

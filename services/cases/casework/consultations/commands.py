@@ -15,9 +15,9 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import OpinionEnded, OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import OpinionEnded, OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
 from services.cases.casework.consultations import store
 from services.cases.casework.consultations.domain import ENDED, GIVEN, MAX_DAYS, MAX_OPEN, MISSED, Opinion, advisers_in
 from services.cases.core import locking_and_history

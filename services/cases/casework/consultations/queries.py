@@ -8,9 +8,9 @@ from typing import Any
 
 from chassis.domain.working_days import Calendar, add_days, day_of
 from chassis.util.pagination import decode, page, require_limit
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.casework.consultations import store as consultations
 from services.cases.casework.consultations.commands import ASK, is_for, latest_day, may_ask, may_end
 from services.cases.casework.consultations.domain import DEFAULT_DAYS, Opinion

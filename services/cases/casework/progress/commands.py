@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.casework.progress import store
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.casework.progress.queries import is_applicants

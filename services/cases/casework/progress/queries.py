@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from chassis.db import rate_limits
 from chassis.domain.case_responses import CaseView
-from contracts import typed
-from contracts.actors import OWN_CLIENTS, Actor, is_company
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
+from onehall.contracts import typed
+from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
 from services.cases.casework.progress import store
 from services.cases.casework.progress.codes import PROGRESS_IP, Access, Decoded, ProgressKeys
 from services.cases.casework.progress.views import lateness_view, progress_view, status_view

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access
-from contracts.encounters import is_encounter
-from contracts.errors import NotFound, ServiceError
+from onehall.contracts import access
+from onehall.contracts.encounters import is_encounter
+from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.casework.progress.queries import find
 from services.cases.casework.progress.views import encounters_view

@@ -10,7 +10,7 @@ from chassis.db import rate_limits
 from chassis.domain.case_responses import CaseView
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from contracts.errors import ServiceError
+from onehall.contracts.errors import ServiceError
 from services.cases.casework.progress import commands, queries, rateable_encounters
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.base import CasesBase, rpc_in_transaction

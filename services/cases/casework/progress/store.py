@@ -25,7 +25,7 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import COMPANY_PREFIX
+from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.casework.progress.codes import Access
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
 from services.cases.core.store import case_history, cases, metadata

@@ -10,8 +10,8 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from chassis.domain.working_days import Calendar, count_days, day_of
-from contracts.correction_reasons import with_reason
-from contracts.encounters import tells_opinion
+from onehall.contracts.correction_reasons import with_reason
+from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.views import time_view
 from services.cases.rules.workflow.case import Case

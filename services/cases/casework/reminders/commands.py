@@ -11,9 +11,16 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.errors import InvalidInput
-from contracts.events import AnswerDue, ApplyNow, AppointmentNear, CertificateEnding, ReminderEvent, ResultWaiting
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.events import (
+    AnswerDue,
+    ApplyNow,
+    AppointmentNear,
+    CertificateEnding,
+    ReminderEvent,
+    ResultWaiting,
+)
 from services.cases.casework.reminders import store
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases

@@ -6,7 +6,7 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import locking_and_history
 from services.cases.core.handling.staff_version_conflicts import reporting_changes, versions_read

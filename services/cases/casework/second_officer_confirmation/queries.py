@@ -8,8 +8,8 @@ from datetime import datetime
 from typing import Any, Final, TypedDict
 
 from chassis.util.pagination import decode_timestamp, page, require_limit
-from contracts.errors import NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.core.handling import assignable_officers
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import REOPEN, UNTRUE, Request

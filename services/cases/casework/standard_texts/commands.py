@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.errors import InvalidInput, NotFound, TextChanged, VersionNeeded
+from onehall.contracts.errors import InvalidInput, NotFound, TextChanged, VersionNeeded
 from services.cases.casework.standard_texts import domain, store
 from services.cases.casework.standard_texts.content import Content, read
 from services.cases.casework.standard_texts.queries import get_text

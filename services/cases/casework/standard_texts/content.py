@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.casework.standard_texts import domain
 from services.cases.catalogue.in_memory import LANGUAGES, Catalogue
 from services.cases.rules import validation

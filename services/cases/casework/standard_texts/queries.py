@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from typing import Any
 
-from contracts import typed
-from contracts.errors import NotFound
+from onehall.contracts import typed
+from onehall.contracts.errors import NotFound
 from services.cases.casework.standard_texts import domain, language_choice, store
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction

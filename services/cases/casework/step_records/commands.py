@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import uuid
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.casework.step_records import store
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction

@@ -9,9 +9,9 @@ from typing import Any
 
 from chassis.domain.case_responses import CaseView
 from chassis.domain.working_days import add_days, count_days, day_of
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, NotPermitted
-from contracts.events import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, NotPermitted
+from onehall.contracts.events import (
     CaseProvisionallyAccepted,
     CaseSupplied,
     CorrectionRequested,

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from contracts.actors import Actor
-from contracts.clock_entries import BY_CLOCK
-from contracts.events import CaseAssigned, CaseCorrected, CaseDelivered, CaseReleased, CaseSupplied
+from onehall.contracts.actors import Actor
+from onehall.contracts.clock_entries import BY_CLOCK
+from onehall.contracts.events import CaseAssigned, CaseCorrected, CaseDelivered, CaseReleased, CaseSupplied
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import Request, requests_in

@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any, Final, TypeVar
 
 from chassis.util.spreadsheets.cells import folded, plain_code, word
-from contracts.questions.conditional_documents import QUESTION
+from onehall.contracts.questions.conditional_documents import QUESTION
 from services.cases.catalogue.data_import.code_mapping import SEPARATORS, Words, meaning_of
 from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
 from services.cases.catalogue.data_import.guide_rows import Guide, numbers_in

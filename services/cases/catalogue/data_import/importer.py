@@ -13,7 +13,7 @@ from typing import Final
 
 from chassis.domain.department_codes import department_of, name_of
 from chassis.util.spreadsheets.cells import ROUNDED
-from contracts.city import Directory, Text
+from onehall.contracts.city import Directory, Text
 from services.cases.catalogue.data_import.code_mapping import Words, meaning_of
 from services.cases.catalogue.data_import.columns import ColumnMapping, labels
 from services.cases.catalogue.data_import.guide_mapping import GuideContents

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping
 
 from chassis.domain.builtin_option_lists import national_regions
 from chassis.util.spreadsheets.cells import word
-from contracts.city import Region
-from contracts.regions import is_within
+from onehall.contracts.city import Region
+from onehall.contracts.regions import is_within
 
 
 class RegionNames:

@@ -13,7 +13,7 @@ from chassis.util.spreadsheets import table_reader
 from chassis.util.spreadsheets.cells import folded, plain_code, word
 from chassis.util.spreadsheets.footers import is_footer, is_labelled
 from chassis.util.spreadsheets.table_reader import BrokenTable
-from contracts import typed
+from onehall.contracts import typed
 from services.cases.catalogue.data_import.columns import IGNORE, ColumnMapping, known_words, label_of
 from services.cases.catalogue.data_import.report import Heading, Line, Report
 from services.cases.catalogue.data_import.text_cleanup import UNWRITABLE, is_none, plain_text

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from contracts.files import DEFAULT_TYPES
+from onehall.contracts.files import DEFAULT_TYPES
 
 Document = Mapping[str, Any]
 

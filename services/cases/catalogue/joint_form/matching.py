@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.questions import kind_of
+from onehall.contracts.questions import kind_of
 from services.cases.catalogue.applicant_facts import MARK, SOMEBODY_ELSE
 from services.cases.catalogue.joint_form.renaming import PARTNERS
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, Final
 
-from contracts.questions import Condition
+from onehall.contracts.questions import Condition
 from services.cases.catalogue.joint_form.renaming import CONDITIONS
 from services.cases.rules import validation
 

@@ -10,7 +10,7 @@ import re
 from functools import lru_cache
 from typing import Final
 
-from contracts.city import Directory, Text
+from onehall.contracts.city import Directory, Text
 from services.cases.catalogue.search.tokenizer import fold
 
 _HALL: Final = re.compile(

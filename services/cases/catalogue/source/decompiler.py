@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any, Final
 
-from contracts.questions import Form, Question
-from contracts.questions.question import DECIMALS, questions_of
+from onehall.contracts.questions import Form, Question
+from onehall.contracts.questions.question import DECIMALS, questions_of
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source, compile_item
 from services.cases.catalogue.source.file_validation import is_well_formed

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.util import yaml_files
-from contracts.responses.item_bundles import MIN_PARTS
+from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN

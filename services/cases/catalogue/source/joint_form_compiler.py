@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.questions import Form
+from onehall.contracts.questions import Form
 
 
 def with_proposal(item: dict[str, Any], source: Mapping[str, Any]) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from contracts.questions import Condition, Form, Question
+from onehall.contracts.questions import Condition, Form, Question
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_form import documents, matching, merging
 from services.cases.catalogue.joint_form.renaming import (

@@ -11,9 +11,9 @@ from typing import Any, Final
 from chassis.domain import shared_option_lists
 from chassis.domain.builtin_option_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
-from contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
-from contracts.questions.company import company_answers
-from contracts.questions.question import DECIMALS
+from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
+from onehall.contracts.questions.company import company_answers
+from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_note

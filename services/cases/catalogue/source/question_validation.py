@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
-from contracts.questions import conditional_documents
-from contracts.questions.question import DECIMALS
+from onehall.contracts.questions import conditional_documents
+from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.source.question_compiler import applicant_questions, defaults
 from services.cases.catalogue.source.shorthands import OPERATIONS, expand, kind_of
 from services.cases.catalogue.validation.error_messages import localize

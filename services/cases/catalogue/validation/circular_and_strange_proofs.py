@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from contracts.questions import Document
+from onehall.contracts.questions import Document
 from services.cases.catalogue.document_kinds import DocumentKinds
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.validation import error_messages

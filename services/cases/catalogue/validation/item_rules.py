@@ -11,10 +11,10 @@ from typing import Any, cast
 from jsonschema import Draft202012Validator, SchemaError
 
 from chassis.util import yaml_files
-from contracts.errors import InvalidInput
-from contracts.files import DEFAULT_TYPES, PICTURES
-from contracts.questions import Form, decimals, kind_of
-from contracts.questions.question import DECIMALS
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.files import DEFAULT_TYPES, PICTURES
+from onehall.contracts.questions import Form, decimals, kind_of
+from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.result_fields import (

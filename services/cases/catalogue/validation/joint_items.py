@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
 from typing import Any, Final
 
-from contracts.errors import InvalidInput
-from contracts.questions import Condition, Form, decimals
-from contracts.typed_forms import asks_for_phone
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Condition, Form, decimals
+from onehall.contracts.typed_forms import asks_for_phone
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_form import documents
 from services.cases.catalogue.joint_form.renaming import renamed_field

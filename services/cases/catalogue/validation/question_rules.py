@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from typing import Any, Final, get_args
 
-from contracts import typed
-from contracts.identity_documents import ID_NUMBER, KINDS
-from contracts.questions import Condition, Form, Kind, Question, conditional_documents, decimals
-from contracts.questions.question import DECIMALS, questions_of
+from onehall.contracts import typed
+from onehall.contracts.identity_documents import ID_NUMBER, KINDS
+from onehall.contracts.questions import Condition, Form, Kind, Question, conditional_documents, decimals
+from onehall.contracts.questions.question import DECIMALS, questions_of
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, TODAY

@@ -11,7 +11,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
-from contracts.questions import kind_of
+from onehall.contracts.questions import kind_of
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, PHONE
 
 _ABOUT_APPLICANT: Final = re.compile("申请人|申报人|申领人|办理人|本人")

@@ -7,7 +7,7 @@ from typing import Any
 
 from jsonschema import SchemaError
 
-from contracts.questions import Form
+from onehall.contracts.questions import Form
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.validation import error_messages, question_rules
 from services.cases.rules import validation

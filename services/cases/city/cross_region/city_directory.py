@@ -12,7 +12,7 @@ from stdnum import numdb
 from chassis.domain import places
 from chassis.domain.places import UNKNOWN, Contact, Hall
 from chassis.util.chinese_scripts import to_traditional
-from contracts.regions import is_within, significant
+from onehall.contracts.regions import is_within, significant
 
 _YEAR_RANGE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from contracts.errors import Fault, InvalidInput, NotFiledHere
-from contracts.regions import is_within
+from onehall.contracts.errors import Fault, InvalidInput, NotFiledHere
+from onehall.contracts.regions import is_within
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region import domain
 from services.cases.city.cross_region.city_directory import Places

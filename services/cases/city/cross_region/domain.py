@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from contracts.regions import is_within
+from onehall.contracts.regions import is_within
 
 NONE: Final = "none"
 CITY: Final = "city"

@@ -11,9 +11,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from contracts.questions import MAX_ROWS, cell_key
-from contracts.questions.decimals import EXACT, number_of
-from contracts.questions.question import DECIMALS
+from onehall.contracts.questions import MAX_ROWS, cell_key
+from onehall.contracts.questions.decimals import EXACT, number_of
+from onehall.contracts.questions.question import DECIMALS
 
 _TEXT_VERSION: Final = 3
 """The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of

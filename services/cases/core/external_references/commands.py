@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.cases.core import store as cases
 from services.cases.core.external_references import store
 from services.cases.core.external_references.domain import require_reference

@@ -9,8 +9,8 @@ from collections.abc import Collection
 from datetime import date, timedelta
 from typing import Final
 
-from contracts import id_numbers, typed
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import id_numbers, typed
+from onehall.contracts.errors import Fault, InvalidInput
 
 MAX_LENGTH: Final = 100
 

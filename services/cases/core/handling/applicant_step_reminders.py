@@ -9,8 +9,8 @@ from typing import Final
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.events import StepDue
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import StepDue
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case

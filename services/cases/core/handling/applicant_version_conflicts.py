@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from contracts.events import (
+from onehall.contracts.events import (
     CaseCorrected,
     CaseEvidenceAnswered,
     CaseFormCorrected,

@@ -17,9 +17,9 @@ from sqlalchemy import text
 from chassis.db.database import after_commit
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.regions import area_of
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME, in_order
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view

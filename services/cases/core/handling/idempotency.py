@@ -8,7 +8,7 @@ from typing import Final
 
 from chassis.db import cooldown_keys
 from chassis.domain.case_responses import CaseView
-from contracts.errors import IdempotencyKeyReused
+from onehall.contracts.errors import IdempotencyKeyReused
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers
 from services.cases.core.locking_and_history import require_case

@@ -7,8 +7,8 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
 from services.cases.core.handling.idempotency import is_repeated
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME

@@ -13,7 +13,7 @@ from typing import Final
 from chassis.db import job_scheduler
 from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
-from contracts.errors import NotPermitted
+from onehall.contracts.errors import NotPermitted
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, roles

@@ -8,8 +8,8 @@ from datetime import datetime
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM, Actor
-from contracts.events import (
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.events import (
     WorkAppointmentOff,
     WorkBasisLost,
     WorkCallWanted,

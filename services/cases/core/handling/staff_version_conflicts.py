@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from contracts.clock_entries import BY_CLOCK
-from contracts.errors import CaseChanged
+from onehall.contracts.clock_entries import BY_CLOCK
+from onehall.contracts.errors import CaseChanged
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import readable, time_view

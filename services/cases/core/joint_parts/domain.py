@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Final
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.roles import is_api_client, is_of_department
 from services.cases.rules.workflow.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN

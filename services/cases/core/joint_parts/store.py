@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.rules.workflow.case import Case

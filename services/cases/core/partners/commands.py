@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from chassis.db.database import Session
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.partners import domain, store
 from services.cases.core.partners.domain import FilingAgreement

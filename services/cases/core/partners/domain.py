@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
 
-from contracts.errors import Fault, InvalidInput
-from contracts.filters import is_part
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.filters import is_part
 
 MAX_REFERENCE: Final = 200
 MAX_NAME: Final = 60

@@ -6,9 +6,9 @@ from typing import Final
 
 from sqlalchemy import text
 
-from contracts import access
-from contracts.errors import APPLICANT, NotPermitted
-from contracts.events import (
+from onehall.contracts import access
+from onehall.contracts.errors import APPLICANT, NotPermitted
+from onehall.contracts.events import (
     CaseAccepted,
     CaseCorrected,
     CaseDeclared,

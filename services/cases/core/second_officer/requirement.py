@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from contracts.errors import SECOND_OFFICER, NotPermitted
+from onehall.contracts.errors import SECOND_OFFICER, NotPermitted
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import ACTIONS, UNTRUE
 from services.cases.core.transaction import Transaction

@@ -9,8 +9,8 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.actors import Actor, Mandate
-from contracts.errors import ASSIGNMENT, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import ASSIGNMENT, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core import draft_access
 from services.cases.core import store as case_store

@@ -11,7 +11,7 @@ import uuid
 from typing import Any
 
 from chassis.db.cooldown_keys import key_of
-from contracts.errors import (
+from onehall.contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,
     InvalidInput,

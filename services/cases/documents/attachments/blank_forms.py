@@ -9,9 +9,9 @@ import uuid
 from datetime import timedelta
 from typing import Any, Final, TypedDict
 
-from contracts.errors import NotFound, NotPermitted
-from contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, OFD
-from contracts.regions import is_competent
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, OFD
+from onehall.contracts.regions import is_competent
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.blank_forms import load_blank_forms, with_blank_forms
 from services.cases.catalogue.in_memory import ServiceItem

@@ -13,15 +13,15 @@ from typing import Any
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.domain.case_responses import AttachmentView
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     ActionNotAllowed,
     InvalidInput,
     NotPermitted,
     UploadMoved,
 )
-from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
-from contracts.questions import conditional_documents
+from onehall.contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core import store as case_store
 from services.cases.core.joint_parts import store as joint_store

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput
-from contracts.files import (
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.files import (
     ANSWER_PHOTO,
     ANSWER_PHOTO_RULES,
     DEFAULT_TYPES,
@@ -25,7 +25,7 @@ from contracts.files import (
     RESULT_DOCUMENT,
     RESULT_TYPES,
 )
-from contracts.questions import ROW_ID
+from onehall.contracts.questions import ROW_ID
 
 UPLOADING: Final = "uploading"
 RECEIVED: Final = "received"

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any, Final
 
-from contracts.files import DEFAULT_TYPES, MAX_BYTES
-from contracts.questions import Document, conditional_documents
+from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES
+from onehall.contracts.questions import Document, conditional_documents
 from services.cases.catalogue import joint_parts
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import joint_code

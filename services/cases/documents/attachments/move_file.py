@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.case_responses import AttachmentView
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from contracts.events import CaseDocumentMoved
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.events import CaseDocumentMoved
 from services.cases.core import locking_and_history
 from services.cases.core import store as case_store
 from services.cases.core.transaction import Transaction

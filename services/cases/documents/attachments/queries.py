@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access as access_terms
-from contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts import access as access_terms
+from onehall.contracts.errors import ActionNotAllowed, NotFound
 from services.cases.core import access_log
 from services.cases.core import store as case_store
 from services.cases.core.joint_parts import store as joint_store

@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from contracts.actors import Actor
-from contracts.errors import ASSIGNMENT, ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from contracts.files import RESULT_DOCUMENT
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ASSIGNMENT, ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.files import RESULT_DOCUMENT
 from services.cases.core import store as case_store
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.transaction import Transaction

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from contracts import access as access_terms
+from onehall.contracts import access as access_terms
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, joint_documents, store

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     ANOTHER_OFFICER,
     ASSIGNMENT,
     ActionNotAllowed,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.case_responses import AttachmentView
-from contracts.files import DEFAULT_TYPES, MAX_BYTES
+from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES
 from services.cases.core.views import time_view
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment, Document

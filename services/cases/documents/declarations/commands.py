@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from contracts.events import CaseDeclared
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.events import CaseDeclared
 from services.cases.core.locking_and_history import add_history_entry, require_own
 from services.cases.core.store import Filing, load_resolved
 from services.cases.core.transaction import Transaction

@@ -11,8 +11,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.events import CaseDeclared
+from onehall.contracts.actors import Actor
+from onehall.contracts.events import CaseDeclared
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.locking_and_history import add_history_entry

@@ -7,7 +7,7 @@ from typing import Any
 
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
-from contracts.regions import area_of
+from onehall.contracts.regions import area_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, time_view
 from services.cases.documents.declarations import store

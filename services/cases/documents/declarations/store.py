@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.documents.declarations.domain import Check, Declaration
 from services.cases.rules.workflow.case import Case
 

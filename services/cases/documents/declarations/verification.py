@@ -10,9 +10,9 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import deadline_data, last_day, recalculated_data
 from chassis.domain.working_days import add_days, day_of, end_of
-from contracts.actors import SYSTEM
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import CaseDeclarationChecked, CaseDeclarationOverdue
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import CaseDeclarationChecked, CaseDeclarationOverdue
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.locking_and_history import add_history_entry, lock_or_reschedule

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
-from contracts.events import CaseEvidenceUsed, CaseFormCorrected
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
+from onehall.contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import save_corrected
 from services.cases.core.handling import applicant_version_conflicts

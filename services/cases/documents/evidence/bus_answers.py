@@ -14,11 +14,11 @@ from typing import Any, Final
 
 from chassis.crypto.encryption import DecryptionError
 from chassis.db import cooldown_keys
-from contracts.actors import SYSTEM, Actor
-from contracts.envelope import MAX_TEXT, Envelope
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, ServiceError
-from contracts.events import EvidenceAnswered, EvidenceAnswerRefused
-from contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.envelope import MAX_TEXT, Envelope
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, ServiceError
+from onehall.contracts.events import EvidenceAnswered, EvidenceAnswerRefused
+from onehall.contracts.evidence import ANSWER_SCOPE
 from services.cases.core.draft_access import parse_id
 from services.cases.core.locking_and_history import lock
 from services.cases.core.transaction import Transaction

@@ -12,9 +12,9 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.deadline_recalculation import last_day, recalculated_data
 from chassis.domain.working_days import day_of, end_of
-from contracts.actors import SYSTEM
-from contracts.errors import InvalidInput, NotFound
-from contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
 from services.cases.catalogue.evidence_kinds import holders_in
 from services.cases.core import store as cases
 from services.cases.core.draft_access import parse_id

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, names_holders
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.locking_and_history import require_own

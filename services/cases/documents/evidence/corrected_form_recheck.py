@@ -11,8 +11,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM
-from contracts.events import CaseEvidenceAnswered
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import CaseEvidenceAnswered
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.locking_and_history import add_history_entry

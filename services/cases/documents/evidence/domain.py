@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 WANTED: Final = "wanted"
 """The document can be fetched, but the applicant has not consented to that, or has withdrawn the consent."""

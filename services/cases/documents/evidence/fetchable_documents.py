@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from contracts.questions import conditional_documents
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.joint_parts import parts_of
 from services.cases.core.transaction import Transaction, TransactionFactory

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.util.chinese_scripts import to_simplified
-from contracts.errors import ActionNotAllowed
+from onehall.contracts.errors import ActionNotAllowed
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction

@@ -15,8 +15,8 @@ from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of
-from contracts.actors import SYSTEM, Actor
-from contracts.questions import conditional_documents
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.questions import conditional_documents
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import domain as joint_rules
 from services.cases.core.joint_parts import store as joint_cases

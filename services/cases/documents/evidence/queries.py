@@ -8,11 +8,11 @@ from datetime import datetime
 from typing import Any
 
 from chassis.util import clock, pagination
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from contracts.questions import conditional_documents
-from contracts.regions import area_of
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.questions import conditional_documents
+from onehall.contracts.regions import area_of
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.beneficiary_name import list_named

@@ -6,8 +6,8 @@ from typing import Final
 
 from sqlalchemy import DateTime, bindparam, text
 
-from contracts.actors import SYSTEM
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.core.transaction import TransactionFactory
 from services.cases.documents.evidence import commands, domain
 from services.cases.documents.evidence_sources import commands as source_commands

@@ -11,7 +11,7 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.documents.evidence import applicant_decisions, bus_answers, consent, joint_sharing, metrics
 from services.cases.documents.evidence import commands as evidence_commands

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
-from contracts.evidence import may_answer_evidence
-from contracts.regions import is_competent
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.evidence import may_answer_evidence
+from onehall.contracts.regions import is_competent
 from services.cases.catalogue.evidence_kinds import holders_in
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core import store as cases

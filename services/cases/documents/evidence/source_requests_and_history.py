@@ -13,9 +13,9 @@ from chassis.db.database import Session
 from chassis.domain.deadline_recalculation import deadline_data
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import InvalidInput
-from contracts.events import (
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.events import (
     CaseEvidenceAnswered,
     CaseEvidenceRequested,
     CaseEvidenceUsed,

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
-from contracts.questions import conditional_documents
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, fetchable_documents

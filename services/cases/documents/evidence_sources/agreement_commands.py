@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.registry_kinds import results_in

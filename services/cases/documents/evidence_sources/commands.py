@@ -10,7 +10,7 @@ from typing import Final
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.documents.evidence_sources import domain, store
 from services.cases.documents.evidence_sources.agreements import Known

@@ -9,8 +9,8 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Final
 
-from contracts import typed
-from contracts.identity_documents import birth_date, recognized
+from onehall.contracts import typed
+from onehall.contracts.identity_documents import birth_date, recognized
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MAIL, MARK, NAME, OF_COMPANY, PHONE
 from services.cases.rules.evidence_comparison import Method, Simplify, is_same
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from contracts.identity_documents import recognized
+from onehall.contracts.identity_documents import recognized
 from services.cases.catalogue.applicant_facts import DOCUMENT, ID_NUMBER, MARK, SOMEBODY_ELSE, Known
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.rules import answer_validation, validation

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from chassis.util.chinese_scripts import to_simplified
-from contracts.actors import IN_PERSON
+from onehall.contracts.actors import IN_PERSON
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from contracts import access
-from contracts.actors import OWN_CLIENTS
+from onehall.contracts import access
+from onehall.contracts.actors import OWN_CLIENTS
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import Known
 from services.cases.catalogue.in_memory import ServiceItem

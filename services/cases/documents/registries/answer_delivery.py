@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import commands as evidence_commands
 from services.cases.documents.evidence import domain

@@ -11,7 +11,7 @@ from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
 from chassis.observability import dependency_health, logs
 from chassis.util import clock
-from contracts.actors import SYSTEM
+from onehall.contracts.actors import SYSTEM
 from services.cases.catalogue import registry_kinds
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.evidence_kinds import Kind, all_kinds

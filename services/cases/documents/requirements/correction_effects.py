@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from contracts.questions import conditional_documents
+from onehall.contracts.questions import conditional_documents
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain

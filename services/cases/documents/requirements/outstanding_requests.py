@@ -11,9 +11,9 @@ from typing import Any, Final
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from contracts.errors import Fault, InvalidInput
-from contracts.events import CaseTakenOver
-from contracts.questions import conditional_documents
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import CaseTakenOver
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.transaction import Transaction

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from chassis.domain.case_responses import DocumentsView
-from contracts import access as access_terms
-from contracts.errors import NotFound
-from contracts.files import ANSWER_PHOTO_RULES
-from contracts.questions import conditional_documents
+from onehall.contracts import access as access_terms
+from onehall.contracts.errors import NotFound
+from onehall.contracts.files import ANSWER_PHOTO_RULES
+from onehall.contracts.questions import conditional_documents
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import store as joint_parts

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.case_responses import DocumentsView, DocumentView
-from contracts.questions import ApplicableDocument, Document, conditional_documents
+from onehall.contracts.questions import ApplicableDocument, Document, conditional_documents
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment, declarable, printed_in
 from services.cases.documents.attachments.views import attachment_view

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from contracts.actors import Actor
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region.issuing_authority import Issuer, issuer_of
 from services.cases.core import store as cases

@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Any, TypedDict
 
 from chassis.db import rate_limits
-from contracts import access
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import CaseDelivered, CaseResultRevoked
+from onehall.contracts import access
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases.catalogue.in_memory import LANGUAGES, ServiceItem
 from services.cases.core import access_log
 from services.cases.core import store as cases

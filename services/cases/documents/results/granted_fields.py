@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
 from services.cases.core import store as cases

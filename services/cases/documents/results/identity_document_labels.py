@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts.identity_documents import ID_NUMBER
+from onehall.contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.result_fields import Fields
 from services.cases.rules.answer_validation import DOCUMENT
 

@@ -12,8 +12,8 @@ from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from chassis.util import readable_codes
-from contracts.errors import Fault, InvalidInput
-from contracts.events import CaseReopened, ResultIssued
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import CaseReopened, ResultIssued
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.city.cross_region.issuing_authority import name_on_results

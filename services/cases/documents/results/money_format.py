@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any, Final
 
-from contracts import typed, typed_forms
+from onehall.contracts import typed, typed_forms
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, is_free_entry
 
 _IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access
+from onehall.contracts import access
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace

@@ -11,10 +11,10 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts import typed
-from contracts.id_numbers import id_number
-from contracts.questions import kind_of
-from contracts.questions.question import DECIMALS
+from onehall.contracts import typed
+from onehall.contracts.id_numbers import id_number
+from onehall.contracts.questions import kind_of
+from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
 from services.cases.core.encryption import AnswerHashes

@@ -13,9 +13,9 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis.db import rate_limits
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from services.cases.core import access_log
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.transaction import Transaction

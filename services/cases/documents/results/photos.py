@@ -9,9 +9,9 @@ from typing import Final
 
 from sqlalchemy import text
 
-from contracts.errors import ActionNotAllowed, Fault, NotPermitted
-from contracts.events import CasePhotoRequested
-from contracts.files import MEDIA_TYPES, PICTURES
+from onehall.contracts.errors import ActionNotAllowed, Fault, NotPermitted
+from onehall.contracts.events import CasePhotoRequested
+from onehall.contracts.files import MEDIA_TYPES, PICTURES
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import locking_and_history
 from services.cases.core import store as cases

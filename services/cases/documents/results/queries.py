@@ -9,8 +9,8 @@ from typing import Any, Final
 from chassis.db import rate_limits
 from chassis.db.database import Session
 from chassis.util.pagination import decode, page, require_limit
-from contracts import access
-from contracts.errors import NotFound, ServiceError
+from onehall.contracts import access
+from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in

@@ -10,7 +10,7 @@ from typing import Final
 from chassis.crypto.encryption import derive
 from chassis.db.rate_limits import Bucket, Rule, client_network, reached
 from chassis.util import request_context
-from contracts.errors import TooManyAttempts
+from onehall.contracts.errors import TooManyAttempts
 
 VERIFY_IP: Final = Rule("verify-address", 60, timedelta(seconds=10))
 """The rate limit for wrong codes from one IP address. Right codes do not count, so offices can check documents all

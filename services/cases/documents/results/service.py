@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
+from onehall.contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.documents.results import (
     backfill,

@@ -14,7 +14,7 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.util import readable_codes
-from contracts.files import RESULT_DOCUMENT
+from onehall.contracts.files import RESULT_DOCUMENT
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import LOST, Content, Result
 

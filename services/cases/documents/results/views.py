@@ -7,8 +7,8 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
 
-from contracts.actors import is_company
-from contracts.questions import decimals
+from onehall.contracts.actors import is_company
+from onehall.contracts.questions import decimals
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of

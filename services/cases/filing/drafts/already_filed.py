@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.cases.core.transaction import Transaction
 from services.cases.filing.idempotency import case_filed_with, joint_case_filed_with
 

@@ -13,10 +13,10 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.case_responses import DraftView, SavedDraft
 from chassis.messaging import outbox
-from contracts import access
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
-from contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
+from onehall.contracts import access
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
+from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.transaction import Transaction

@@ -14,8 +14,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view

@@ -15,9 +15,9 @@ from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any, Final
 
-from contracts.errors import InvalidInput
-from contracts.questions import Form, Question
-from contracts.questions.decimals import unit_of
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Form, Question
+from onehall.contracts.questions.decimals import unit_of
 
 MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""

@@ -13,9 +13,9 @@ from functools import partial
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts import access
-from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from contracts.questions import conditional_documents
+from onehall.contracts import access
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
-from contracts import access
-from contracts.errors import NotFound
-from contracts.questions import conditional_documents
-from contracts.regions import is_within
+from onehall.contracts import access
+from onehall.contracts.errors import NotFound
+from onehall.contracts.questions import conditional_documents
+from onehall.contracts.regions import is_within
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.fees import costs_of

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases.catalogue.evidence_kinds import holders_of
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction

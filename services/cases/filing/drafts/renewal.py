@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from itertools import count
 from typing import Any, Final
 
-from contracts import access
-from contracts.errors import ActionNotAllowed
-from contracts.questions import Question
+from onehall.contracts import access
+from onehall.contracts.errors import ActionNotAllowed
+from onehall.contracts.questions import Question
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput
-from contracts.questions import conditional_documents
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import Part as Described
 from services.cases.catalogue.joint_parts import asked_of, joint_code

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
 from services.cases.core import draft_access
 from services.cases.core.joint_parts import domain, store

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.runtime.rpc import rpc
-from contracts.errors import InvalidInput, ItemVersionOutdated
+from onehall.contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.casework import joint_case_file
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.filing.application_payload import Application

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from contracts.questions import conditional_documents
+from onehall.contracts.questions import conditional_documents
 from services.cases.casework import dependent_parts
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part

@@ -7,9 +7,9 @@ import re
 from dataclasses import replace
 from typing import Final
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.id_numbers import as_typed
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.id_numbers import as_typed
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation

@@ -10,8 +10,8 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.domain.case_responses import CaseView
-from contracts import access
-from contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
 from services.cases.casework import one_step_decision
 from services.cases.casework.applicant_questions import commands as questions
 from services.cases.casework.step_records import commands as step_records

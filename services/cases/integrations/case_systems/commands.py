@@ -12,9 +12,9 @@ from typing import Any, Final
 
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.regions import area_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.regions import area_of
 from services.cases.catalogue import store as catalogue
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.in_memory import ServiceItem

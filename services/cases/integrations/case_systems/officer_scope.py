@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from contracts.actors import Actor
-from contracts.regions import area_of, is_competent
+from onehall.contracts.actors import Actor
+from onehall.contracts.regions import area_of, is_competent
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 

@@ -9,7 +9,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
-from contracts.events import CaseAssigned, CaseReopened
+from onehall.contracts.events import CaseAssigned, CaseReopened
 from services.cases.rules.workflow.states import OPEN
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)

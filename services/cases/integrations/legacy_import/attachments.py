@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from chassis.db.cooldown_keys import key_of
-from contracts.errors import ActionNotAllowed
+from onehall.contracts.errors import ActionNotAllowed
 from services.cases.core import locking_and_history
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store

@@ -9,9 +9,9 @@ from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.errors import InvalidInput
-from contracts.events import CaseTakenOver
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.events import CaseTakenOver
 from services.cases.casework.reminders import commands as reminders
 from services.cases.core.duplicate_claims.commands import index_filed
 from services.cases.core.external_references import store as references

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from chassis.util.spreadsheets.cells import folded, plain_code
-from contracts.telephones import telephone
+from onehall.contracts.telephones import telephone
 from services.cases.casework.applicant_contact.commands import name_missing_from_list
 from services.cases.core import contact_details
 from services.cases.core.contact_details import MAX_PHONE, ContactDetails

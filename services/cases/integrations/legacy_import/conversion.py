@@ -13,9 +13,9 @@ from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
-from contracts import typed
-from contracts.actors import SYSTEM_SUBJECT
-from contracts.events import (
+from onehall.contracts import typed
+from onehall.contracts.actors import SYSTEM_SUBJECT
+from onehall.contracts.events import (
     CaseAccepted,
     CaseOverdue,
     CaseStepFinished,

@@ -15,8 +15,8 @@ from typing import Any, Final, NamedTuple
 
 from chassis.util.spreadsheets import table_reader
 from chassis.util.spreadsheets.table_reader import BrokenTable, Table, tables
-from contracts import typed
-from contracts.encodings import decode
+from onehall.contracts import typed
+from onehall.contracts.encodings import decode
 from services.cases.integrations.legacy_import import status_mapping
 from services.cases.integrations.legacy_import.column_mapping import Columns
 from services.cases.integrations.legacy_import.export_layouts import ANSWER, CASES, STATE

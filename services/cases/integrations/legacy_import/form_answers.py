@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from chassis.domain.working_days import day_of
 from chassis.util.spreadsheets.cells import plain_code, word
-from contracts.identity_documents import birth_date, recognized
-from contracts.questions import kind_of
+from onehall.contracts.identity_documents import birth_date, recognized
+from onehall.contracts.questions import kind_of
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
 from services.cases.documents.prefilling.form_fill import fill, fitting
 from services.cases.integrations.legacy_import import value_parsers

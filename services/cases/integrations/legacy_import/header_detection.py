@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from chassis.util.spreadsheets.cells import folded, plain_code, word
 from chassis.util.spreadsheets.footers import FOOTER, is_footer, is_labelled
 from chassis.util.spreadsheets.table_reader import Row
-from contracts.identity_documents import recognized
+from onehall.contracts.identity_documents import recognized
 from services.cases.integrations.legacy_import import value_parsers
 from services.cases.integrations.legacy_import.column_mapping import Columns
 from services.cases.integrations.legacy_import.export_layouts import (

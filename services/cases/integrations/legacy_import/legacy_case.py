@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
-from contracts import typed
+from onehall.contracts import typed
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.integrations.legacy_import import status_mapping, value_parsers
 from services.cases.integrations.legacy_import.empty_value_markers import is_no_date

@@ -8,8 +8,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM_SUBJECT
-from contracts.events import CaseTakenOver
+from onehall.contracts.actors import SYSTEM_SUBJECT
+from onehall.contracts.events import CaseTakenOver
 from services.cases.core.store import load_cases
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import store

@@ -10,7 +10,7 @@ from typing import Any, Final, NamedTuple
 from sqlalchemy import insert, text
 
 from chassis.db.database import Session
-from contracts.actors import SYSTEM_SUBJECT
+from onehall.contracts.actors import SYSTEM_SUBJECT
 from services.cases.core.store import case_history, cases
 from services.cases.integrations.legacy_import.conversion import ImportedCase
 from services.cases.rules.workflow.case import Case

@@ -13,9 +13,9 @@ from typing import Final
 
 from chassis.domain.working_days import LOCAL
 from chassis.util.spreadsheets.cells import folded
-from contracts import typed
-from contracts.credit_codes import credit_code
-from contracts.identity_documents import recognized
+from onehall.contracts import typed
+from onehall.contracts.credit_codes import credit_code
+from onehall.contracts.identity_documents import recognized
 
 _CLOCK: Final = (
     r"(?P<half>上午|下午|AM|PM)? ?(?P<hour>[0-9]{1,2})[:.时時点點](?P<minute>[0-9]{1,2})"

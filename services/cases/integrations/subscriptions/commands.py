@@ -11,8 +11,8 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import queue_repair_requests, replays
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     AgreementNeeded,
     DeadLettersInHand,
     InvalidInput,
@@ -25,7 +25,7 @@ from contracts.errors import (
     TooManySubscriptions,
     TooManyWaiting,
 )
-from contracts.filters import MOST_PATTERNS, EventFilter
+from onehall.contracts.filters import MOST_PATTERNS, EventFilter
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.subscriptions import domain, queries, queue_state, store, webhooks

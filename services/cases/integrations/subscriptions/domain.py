@@ -11,11 +11,11 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from typing import Final
 
-from contracts import topology
-from contracts.actors import Actor
-from contracts.encounters import tells_opinion
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.filters import ANY, TYPES, EventFilter
+from onehall.contracts import topology
+from onehall.contracts.actors import Actor
+from onehall.contracts.encounters import tells_opinion
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.filters import ANY, TYPES, EventFilter
 from services.cases.integrations.subscriptions.filters import Offer, field_error, require_filter
 from services.cases.rules.workflow.roles import is_api_client
 from services.cases.rules.workflow.states import OFFICER

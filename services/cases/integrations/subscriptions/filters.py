@@ -7,10 +7,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any, Final, Protocol
 
-from contracts.errors import Fault, InvalidInput
-from contracts.events import EVENT_OF_TYPE
-from contracts.events.rectifications import HISTORY_OF
-from contracts.filters import ANY, MOST_PATTERNS, MOST_VALUES, TYPES, EventFilter, TooManyPatterns
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import EVENT_OF_TYPE
+from onehall.contracts.events.rectifications import HISTORY_OF
+from onehall.contracts.filters import ANY, MOST_PATTERNS, MOST_VALUES, TYPES, EventFilter, TooManyPatterns
 
 ALTERNATIVES: Final = {
     "rating.given": "case.rated",

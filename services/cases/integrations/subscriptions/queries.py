@@ -9,7 +9,7 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.messaging import replays
 from chassis.util.pagination import decode, page, require_limit
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.subscriptions import domain, queue_state, store, webhooks

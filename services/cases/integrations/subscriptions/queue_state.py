@@ -25,7 +25,7 @@ from sqlalchemy import (
 )
 
 from chassis.db.database import Session
-from contracts.dead_letters import DROP, RETRY
+from onehall.contracts.dead_letters import DROP, RETRY
 from services.cases.integrations.subscriptions.domain import Subscription
 
 metadata = MetaData()

@@ -28,8 +28,8 @@ from sqlalchemy.dialects.postgresql import JSONB, distinct_on
 from sqlalchemy.dialects.postgresql import insert as insert_unless
 
 from chassis.db.database import Session
-from contracts import topology
-from contracts.filters import EventFilter
+from onehall.contracts import topology
+from onehall.contracts.filters import EventFilter
 from services.cases.integrations.subscriptions.domain import (
     BY_AGREEMENT,
     BY_OWNER,

@@ -14,7 +14,7 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.webhooks import signing_secrets
 from chassis.webhooks.ssrf_guard import UrlRefused, parse
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 
 _ADD = text("INSERT INTO webhooks (subscription, url, secret) VALUES (:subscription, :url, :secret)")
 # try a new URL at once, with one request; but if it was changed a moment ago, the backoff after failures continues,

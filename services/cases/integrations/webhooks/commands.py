@@ -9,8 +9,8 @@ from typing import Any
 
 from chassis.crypto.encryption import DataCipher
 from chassis.webhooks import signing_secrets
-from contracts import topology
-from contracts.errors import (
+from onehall.contracts import topology
+from onehall.contracts.errors import (
     DeliveryNotFailed,
     NotFound,
     SubscriptionEnded,

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from typing import Any, overload
 
 from chassis.util.pagination import decode, page, require_limit
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.subscriptions import queries as subscriptions
 from services.cases.integrations.subscriptions.domain import WEBHOOK, Subscription

@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterable
 from dataclasses import asdict
 
-from contracts.questions import Form
-from contracts.responses.item_editing import Source
+from onehall.contracts.questions import Form
+from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.file_validation import can_compile

@@ -11,10 +11,10 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
-from contracts.regions import is_competent
-from contracts.responses.item_opening import DepartmentItem, DepartmentItems, State
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.item_opening import DepartmentItem, DepartmentItems, State
 from services.cases.catalogue import store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

@@ -6,8 +6,8 @@ import time
 from typing import Final
 
 from chassis.runtime.rpc import rpc
-from contracts.errors import InvalidInput, NotFound
-from contracts.responses.item_opening import ItemsChanged
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.responses.item_opening import ItemsChanged
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.core.base import CasesBase, rpc_in_transaction
 from services.cases.item_editing.opening import commands, queries

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import Any
 
-from contracts.responses.item_editing import Source
+from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import commands, queries, store

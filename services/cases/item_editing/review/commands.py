@@ -14,11 +14,11 @@ from typing import Final
 from chassis.db import change_log, feature_gates, job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
-from contracts import typed
-from contracts.errors import InvalidInput, NotPermitted, TextChanged
-from contracts.events import ItemReviewEnded
-from contracts.responses.item_editing import Problem, Status
-from contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
+from onehall.contracts import typed
+from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
+from onehall.contracts.events import ItemReviewEnded
+from onehall.contracts.responses.item_editing import Problem, Status
+from onehall.contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import publishing

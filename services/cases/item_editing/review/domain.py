@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from contracts.responses.item_editing import Problem
+from onehall.contracts.responses.item_editing import Problem
 from services.cases.item_editing.domain import Draft
 
 

@@ -10,8 +10,8 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
-from contracts.regions import is_competent
-from contracts.responses.item_review import Impact
+from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.item_review import Impact
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from contracts.errors import NotFound, NotPermitted
-from contracts.responses.item_editing import Problem
-from contracts.responses.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.responses.item_editing import Problem
+from onehall.contracts.responses.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import NotPermitted
+from onehall.contracts.errors import NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.lists.my_cases import store
 from services.cases.rules.workflow import roles

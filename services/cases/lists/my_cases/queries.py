@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Overview
 from chassis.domain.working_days import day_of
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress import store as progress
 from services.cases.casework.progress.views import missing_names

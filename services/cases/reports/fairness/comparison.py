@@ -9,7 +9,7 @@ from math import sqrt
 from typing import Any, Final
 
 from chassis.domain.small_count_suppression import AT_MOST, Share, Suppression
-from contracts.identity_documents import KINDS
+from onehall.contracts.identity_documents import KINDS
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.reports.fairness.domain import AGES, DAYS, SHARES, Sums, sum_of
 

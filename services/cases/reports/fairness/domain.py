@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, Final
 
-from contracts.identity_documents import birth_date, recognized
+from onehall.contracts.identity_documents import birth_date, recognized
 from services.cases.catalogue import applicant_facts
 
 AGE, DOCUMENT = "age", "document"

@@ -18,9 +18,9 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of
-from contracts.actors import is_company
-from contracts.errors import NotFound
-from contracts.events import CaseApproved, CaseRefused
+from onehall.contracts.actors import is_company
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import CaseApproved, CaseRefused
 from services.cases.core.transaction import Transaction
 from services.cases.reports.fairness.domain import Sums, groups_of
 from services.cases.rules.workflow import states

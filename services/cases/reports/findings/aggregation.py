@@ -12,8 +12,8 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts.errors import NotFound
-from contracts.events import (
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import (
     CaseAccepted,
     CaseDocumentMoved,
     CaseReopened,

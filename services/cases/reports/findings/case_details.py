@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from chassis.domain.case_responses import FindingDetails
 from chassis.domain.working_days import day_of
-from contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished
+from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store

@@ -11,7 +11,7 @@ from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.working_days import day_of
-from contracts.events import (
+from onehall.contracts.events import (
     CaseCorrected,
     CaseDeclared,
     CaseEvidenceUsed,

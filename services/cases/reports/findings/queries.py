@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
-from contracts.regions import significant
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.regions import significant
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view

@@ -12,7 +12,7 @@ from datetime import date
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.working_days import WORKING, Calendar, count_days, day_of
-from contracts.events import (
+from onehall.contracts.events import (
     CaseAccepted,
     CaseApproved,
     CaseCorrected,

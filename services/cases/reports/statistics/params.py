@@ -6,9 +6,9 @@ import re
 from datetime import date
 from typing import Final
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.regions import is_within
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.regions import is_within
 from services.cases.rules.validation import FIRST_YEAR, LAST_YEAR, field_error
 
 _MONTH: Final = re.compile(r"\d{4}-(0[1-9]|1[0-2])", re.ASCII)

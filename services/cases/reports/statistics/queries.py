@@ -7,9 +7,9 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.regions import significant
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.regions import significant
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view

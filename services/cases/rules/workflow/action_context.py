@@ -8,7 +8,7 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from chassis.domain.working_days import Calendar
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import Rules
 from services.cases.rules.workflow.procedure import Procedure, Step

@@ -6,9 +6,9 @@ import re
 from datetime import date
 from typing import Any, Final
 
-from contracts import typed
-from contracts.correction_reasons import WORDS
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.correction_reasons import WORDS
+from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.rules import validation
 from services.cases.rules.workflow.action_context import NO_DETAILS, Appointment, Details, Missing, Paper
 from services.cases.rules.workflow.renewal import NEWER

@@ -12,9 +12,9 @@ from dataclasses import replace
 from datetime import datetime
 
 from chassis.domain.working_days import WEEKDAYS, Calendar
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput
-from contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
 from services.cases.rules.workflow import deadlines, states
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext, Details, Missing
 from services.cases.rules.workflow.case import Case, Change

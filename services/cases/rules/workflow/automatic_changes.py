@@ -9,8 +9,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from chassis.domain.working_days import WEEKDAYS, Calendar, day_of
-from contracts.actors import SYSTEM
-from contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
 from services.cases.rules.workflow import deadlines, undelivered_request_hold
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext
 from services.cases.rules.workflow.case import Case, Change

@@ -7,9 +7,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Any
 
-from contracts.actors import Actor
-from contracts.encounters import tells_opinion
-from contracts.events import CaseEvent
+from onehall.contracts.actors import Actor
+from onehall.contracts.encounters import tells_opinion
+from onehall.contracts.events import CaseEvent
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
 
 

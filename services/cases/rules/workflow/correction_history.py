@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
-from contracts.errors import Fault
-from contracts.events import (
+from onehall.contracts.errors import Fault
+from onehall.contracts.events import (
     CaseApproved,
     CaseProvisionallyAccepted,
     CorrectionRequested,

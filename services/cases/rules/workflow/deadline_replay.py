@@ -12,8 +12,8 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.domain.working_days import Calendar, day_of
-from contracts.actors import SYSTEM
-from contracts.events import CaseOverdue
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import CaseOverdue
 from services.cases.rules.workflow import deadlines
 from services.cases.rules.workflow.actions import begun
 from services.cases.rules.workflow.automatic_changes import deadlines_moved

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.cases.rules.workflow import deadlines, states, step_rules, undelivered_request_hold
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case, Change

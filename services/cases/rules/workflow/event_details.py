@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
-from contracts.events import (
+from onehall.contracts.events import (
     CaseClosed,
     CaseDelegated,
     CaseDelivered,

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.effects import handled_by, handler_of

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from contracts.questions import ApplicableDocument, Form
+from onehall.contracts.questions import ApplicableDocument, Form
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Change
 from services.cases.rules.workflow.procedure import Procedure

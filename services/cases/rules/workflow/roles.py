@@ -7,9 +7,17 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from contracts import regions
-from contracts.actors import Actor
-from contracts.errors import ASSIGNMENT, DEREGISTERED, OWN_CASE, PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired
+from onehall.contracts import regions
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
+    ASSIGNMENT,
+    DEREGISTERED,
+    OWN_CASE,
+    PERSONS_ONLY,
+    NotFound,
+    NotPermitted,
+    StepUpRequired,
+)
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import (
     ADVISER,

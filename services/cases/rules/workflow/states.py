@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from contracts.events import (
+from onehall.contracts.events import (
     CaseAccepted,
     CaseApproved,
     CaseAssigned,

@@ -8,8 +8,8 @@ from datetime import datetime, time
 from typing import Final
 
 from chassis.domain.working_days import LOCAL, day_of
-from contracts.correction_reasons import OTHER
-from contracts.errors import Fault
+from onehall.contracts.correction_reasons import OTHER
+from onehall.contracts.errors import Fault
 from services.cases.rules.workflow import states, step_rules
 from services.cases.rules.workflow.action_context import ActionContext, Details
 from services.cases.rules.workflow.permissions import is_applicants, takers

@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from chassis.db.database import Session
-from contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
 from services.identity.authentication.auth_factors import recovery_codes, sign_in_methods, store, totp, upstream_links
 from services.identity.authentication.auth_factors.domain import (
     KEY_PURPOSE,

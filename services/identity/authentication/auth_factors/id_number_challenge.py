@@ -4,7 +4,7 @@ answer this, but not somebody who has found their phone or got its number later.
 from __future__ import annotations
 
 from chassis.db.database import Session
-from contracts.id_numbers import as_typed
+from onehall.contracts.id_numbers import as_typed
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.vault import Vault
 

@@ -29,8 +29,8 @@ from webauthn.helpers.structs import (
     UserVerificationRequirement,
 )
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.auth_factors import enrolment, store
 from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from contracts.errors import SignInTooOld
+from onehall.contracts.errors import SignInTooOld
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.domain import (
     REAUTHENTICATION_WINDOW,

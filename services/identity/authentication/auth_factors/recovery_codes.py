@@ -4,7 +4,7 @@ once. Only their hashes are stored."""
 from __future__ import annotations
 
 from chassis.util import readable_codes
-from contracts import typed
+from onehall.contracts import typed
 from services.identity.authentication.auth_factors.domain import RECOVERY_CODES
 from services.identity.core.encryption import hash_secret
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.upstreams import login_buttons
 from services.identity.authentication.upstreams import store as upstreams

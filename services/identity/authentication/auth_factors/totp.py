@@ -9,7 +9,7 @@ from datetime import datetime
 import pyotp
 import segno
 
-from contracts import typed
+from onehall.contracts import typed
 
 ISSUER = "OneHall"
 STEP_SECONDS = 30

@@ -5,8 +5,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import security
-from contracts.errors import NotFound
+from onehall.contracts import security
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.upstreams import login_buttons, store

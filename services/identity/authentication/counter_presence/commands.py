@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.authentication.counter_presence import enumeration_limit, store
 from services.identity.authentication.counter_presence.domain import (
     CLERK,

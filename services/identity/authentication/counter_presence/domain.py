@@ -6,8 +6,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 
 TOKEN_TYPE = "urn:onehall:params:oauth:token-type:presence"  # noqa: S105 (the name of a kind)
 CLERK = "clerk"

@@ -3,8 +3,8 @@ together. Without this, a clerk could find out which numbers have an account."""
 
 from __future__ import annotations
 
-from contracts.actors import Actor
-from contracts.errors import TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import TooManyAttempts
 from services.identity.authentication.counter_presence.domain import MAX_UNKNOWN
 from services.identity.authentication.device_flow import store
 from services.identity.authentication.device_flow.domain import ATTEMPTS_WINDOW

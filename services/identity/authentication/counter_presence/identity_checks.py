@@ -8,7 +8,7 @@ from collections.abc import Collection
 from sqlalchemy import select
 
 from chassis.db.database import Session
-from contracts.actors import CHECKS
+from onehall.contracts.actors import CHECKS
 from services.identity.authentication.counter_presence.domain import AUTHORITY
 from services.identity.core.assurance import CHECKED, IN_PERSON
 from services.identity.core.identifiers.tables import assurance_changes

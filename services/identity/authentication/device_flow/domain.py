@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from contracts import typed
+from onehall.contracts import typed
 from services.identity.core.assurance import PASSWORD
 from services.identity.core.text_validation import is_text
 

@@ -8,9 +8,9 @@ from datetime import datetime
 from chassis.db.database import Session
 from chassis.messaging import outbox
 from chassis.util import request_context
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import NotPermitted, TooManyAttempts
-from contracts.events import CodeIssued
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import NotPermitted, TooManyAttempts
+from onehall.contracts.events import CodeIssued
 from services.identity.authentication.otp import store
 from services.identity.authentication.otp.domain import (
     ANNOUNCED_FOR,

@@ -7,7 +7,7 @@ import secrets
 from dataclasses import dataclass
 from datetime import timedelta
 
-from contracts import typed
+from onehall.contracts import typed
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 
 LIFETIME = timedelta(minutes=5)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.otp import store
 from services.identity.authentication.otp.commands import require_sender
 from services.identity.authentication.otp.domain import ADDRESS_OF

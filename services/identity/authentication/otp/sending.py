@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.authentication.otp import store
 from services.identity.authentication.otp.commands import issue_code
 from services.identity.authentication.otp.domain import ADDRESS_OF, Recipient

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from datetime import UTC
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.authentication.push_endpoints import store
 from services.identity.authentication.push_endpoints.domain import PURPOSE, WECHAT
 from services.identity.core.encryption import DecryptionError

@@ -14,9 +14,9 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts import security
-from contracts.actors import Actor
-from contracts.events import SecurityChanged
+from onehall.contracts import security
+from onehall.contracts.actors import Actor
+from onehall.contracts.events import SecurityChanged
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.authentication.security_notices import disputes, store
 from services.identity.core import store as identity_store

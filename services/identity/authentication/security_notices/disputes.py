@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import bindparam, select, text, update
 
 from chassis.db.database import Session
-from contracts import security
+from onehall.contracts import security
 from services.identity.authentication.security_notices.store import ADDED, MOVED
 from services.identity.authentication.security_notices.tables import security_notice_addresses as addresses
 from services.identity.authentication.security_notices.tables import security_notices as notices

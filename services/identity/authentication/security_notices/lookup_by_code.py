@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.security_notices import store
 from services.identity.core.rate_limits import limiter
 from services.identity.core.rate_limits import store as limit_store

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.otp.commands import require_sender
 from services.identity.authentication.security_notices import store
 from services.identity.core.encryption import DecryptionError

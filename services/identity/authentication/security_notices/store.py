@@ -10,7 +10,7 @@ from sqlalchemy import case, delete, func, insert, literal, or_, select, text, u
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
-from contracts import security
+from onehall.contracts import security
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.authentication.security_notices.tables import security_notice_addresses as addresses
 from services.identity.authentication.security_notices.tables import security_notices as notices

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from chassis.db.database import Session
-from contracts.actors import has_registered_itself
+from onehall.contracts.actors import has_registered_itself
 from services.identity.authentication.sessions import commands, overview
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.authentication.sessions.queries import require_owner

@@ -12,8 +12,8 @@ from __future__ import annotations
 import json
 
 from chassis.webhooks import ssrf_guard
-from contracts import security
-from contracts.errors import Fault, InvalidInput, SessionEnded
+from onehall.contracts import security
+from onehall.contracts.errors import Fault, InvalidInput, SessionEnded
 from services.identity.authentication.push_endpoints import store
 from services.identity.authentication.push_endpoints.domain import (
     CHANNELS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import NotPermitted, SessionEnded
+from onehall.contracts.errors import NotPermitted, SessionEnded
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import BrowserSession
 from services.identity.core.encryption import hash_secret

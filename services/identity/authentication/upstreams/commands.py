@@ -10,7 +10,7 @@ from typing import Any
 
 from pydantic import SecretStr, ValidationError
 
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.base import Kind, Options
 from services.identity.authentication.upstreams.domain import PURPOSE

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from contracts import identity_documents
+from onehall.contracts import identity_documents
 
 
 def document_among(kinds: Iterable[str], number: Any) -> tuple[str, str] | None:

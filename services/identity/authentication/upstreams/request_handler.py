@@ -19,7 +19,7 @@ import httpx2
 from chassis.db import cooldown_keys
 from chassis.observability import dependency_health
 from chassis.util import clock
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.upstreams import encrypted_response, store, trial_sign_in
 from services.identity.authentication.upstreams.base import (
     AsksConsent,

@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.core.accounts.roles import staff_errors, usable
 from services.identity.core.text_validation import UNSTORABLE, is_text
 

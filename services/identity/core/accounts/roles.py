@@ -6,9 +6,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-from contracts.actors import STAFF_ROLES, Actor
-from contracts.errors import Fault, NotPermitted
-from contracts.filters import is_part
+from onehall.contracts.actors import STAFF_ROLES, Actor
+from onehall.contracts.errors import Fault, NotPermitted
+from onehall.contracts.filters import is_part
 
 CLERK, OFFICER, SUPERVISOR, EDITOR, OPERATOR, AUDITOR = STAFF_ROLES
 

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import select, tuple_
 
 from chassis.db.database import Session
-from contracts import access
-from contracts.errors import NotFound
+from onehall.contracts import access
+from onehall.contracts.errors import NotFound
 from services.identity.core import tables
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import AUDITOR

@@ -9,8 +9,8 @@ from datetime import timedelta
 
 from chassis.db import cooldown_keys
 from chassis.db.database import Session
-from contracts.envelope import Envelope
-from contracts.events import DataViewed
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import DataViewed
 from services.identity.core.audit_log import store
 from services.identity.core.audit_log.domain import DataAccess, Entry
 from services.identity.core.transaction import Transaction

@@ -9,7 +9,7 @@ from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,9 +7,9 @@ from datetime import UTC
 from typing import Any, Final, Literal
 
 from chassis.util import pagination
-from contracts import access, typed
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import access, typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core.accounts.roles import require_auditor
 from services.identity.core.audit_log import store
 from services.identity.core.audit_log.commands import DEDUPLICATION_WINDOW, record_access

@@ -7,7 +7,7 @@ from chassis.db.database import Session
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import timer
 from chassis.util import clock
-from contracts.envelope import Envelope
+from onehall.contracts.envelope import Envelope
 from services.identity.core.audit_log import commands as access_log_commands
 from services.identity.core.audit_log import hash_chain, integrity_check
 from services.identity.core.audit_log import queries as access_log_queries

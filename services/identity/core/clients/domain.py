@@ -8,11 +8,11 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
-from contracts import broker_accounts
-from contracts.actors import CHANNELS, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, has_registered_itself
-from contracts.errors import Fault, InvalidInput
-from contracts.evidence import ANSWER_SCOPE, may_answer_evidence
-from contracts.filters import is_part
+from onehall.contracts import broker_accounts
+from onehall.contracts.actors import CHANNELS, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, has_registered_itself
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.evidence import ANSWER_SCOPE, may_answer_evidence
+from onehall.contracts.filters import is_part
 from services.identity.core.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
 MACHINE_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect", TICKETS_SCOPE)

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, fields
 
-from contracts import identity_documents, typed
-from contracts.errors import Fault, InvalidInput
-from contracts.identity_documents import PASSPORT
+from onehall.contracts import identity_documents, typed
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.identity_documents import PASSPORT
 
 ID_NUMBER = "id_number"
 PHONE = "phone"

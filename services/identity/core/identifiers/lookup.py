@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import and_, false, literal, or_, select
 
 from chassis.db.database import Session
-from contracts.errors import Fault
+from onehall.contracts.errors import Fault
 from services.identity.core import tables
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.identifiers.domain import EMAIL, ID_NUMBER, KINDS, PHONE, Particulars, index_key, normalize

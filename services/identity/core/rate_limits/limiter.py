@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from chassis.db import rate_limits
 from chassis.db.rate_limits import Bucket, Rule
-from contracts.errors import TooManyAttempts
+from onehall.contracts.errors import TooManyAttempts
 from services.identity.core.rate_limits import store
 from services.identity.core.transaction import Transaction
 

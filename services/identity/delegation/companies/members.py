@@ -11,10 +11,10 @@ from dataclasses import replace
 from datetime import datetime
 
 from chassis.messaging import outbox
-from contracts import typed
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
-from contracts.events import CompanyMembersChanged
-from contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
+from onehall.contracts import typed
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
+from onehall.contracts.events import CompanyMembersChanged
+from onehall.contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MANAGERS, MAX_MEMBERS, REPRESENTATIVE
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import CHECKED

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db import feature_gates
-from contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
+from onehall.contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
 from services.identity.authentication.counter_presence.domain import CLERK
 from services.identity.core.audit_log.queries import list_page
 from services.identity.core.transaction import Transaction

@@ -7,9 +7,9 @@ import uuid
 from dataclasses import replace
 
 from chassis.db import feature_gates
-from contracts import access
-from contracts.errors import ActionNotAllowed, NotPermitted
-from contracts.responses.companies import REPRESENTATIVE, Confirmation
+from onehall.contracts import access
+from onehall.contracts.errors import ActionNotAllowed, NotPermitted
+from onehall.contracts.responses.companies import REPRESENTATIVE, Confirmation
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER
 from services.identity.core.assurance import COUNTER
 from services.identity.core.audit_log.commands import record_action

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from chassis.runtime.rpc import rpc
-from contracts.responses.companies import Memberships
+from onehall.contracts.responses.companies import Memberships
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.delegation.companies import members, postal_address, queries, representatives
 

@@ -7,9 +7,9 @@ import uuid
 from dataclasses import replace
 from typing import Final
 
-from contracts import access
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.security import MANDATE_GIVEN
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.security import MANDATE_GIVEN
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.authentication.counter_presence.domain import CHANNEL, CLERK
 from services.identity.authentication.otp.commands import announce

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
 
-from contracts.errors import Fault, InvalidInput
-from contracts.filters import is_part
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.filters import is_part
 
 ANSWER_PERIOD: Final = timedelta(days=14)
 """How long a person can agree to a request that somebody may act for them."""

@@ -10,11 +10,11 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts import access, identity_documents, typed
-from contracts.actors import SYSTEM
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import AccountRegistered
-from contracts.security import MANDATE_GIVEN
+from onehall.contracts import access, identity_documents, typed
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import AccountRegistered
+from onehall.contracts.security import MANDATE_GIVEN
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.authentication.counter_presence.domain import CLERK, require_clerk
 from services.identity.authentication.security_notices.commands import notify_change

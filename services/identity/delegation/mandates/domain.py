@@ -8,10 +8,10 @@ from datetime import date, datetime, time, timedelta, timezone
 from typing import Final
 
 from chassis.domain.working_days import birthday
-from contracts import typed
-from contracts.actors import MANDATE, Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
-from contracts.filters import is_part
+from onehall.contracts import typed
+from onehall.contracts.actors import MANDATE, Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.filters import is_part
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:mandate"  # noqa: S105 (the name of a kind)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
-from contracts import access
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core import store as identity_store
 from services.identity.core.audit_log.commands import record_accesses
 from services.identity.core.audit_log.domain import DataAccess

@@ -6,10 +6,10 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
-from contracts import typed
-from contracts.actors import Actor
-from contracts.countries import MAINLAND, PLACES
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.countries import MAINLAND, PLACES
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 
 PURPOSE: Final = "postal-addresses"
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.identity.core import store as identity_store
 from services.identity.core.encryption import DecryptionError, new_secret
 from services.identity.core.transaction import Transaction

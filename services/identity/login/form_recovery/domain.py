@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 
 PURPOSE = "unsent-forms"
 LIFETIME = timedelta(hours=1)

@@ -12,7 +12,7 @@ from typing import Any
 
 from authlib.oauth2 import OAuth2Error
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.core.clients.domain import (
     AUTH_METHODS,
     AUTHORIZATION_CODE,

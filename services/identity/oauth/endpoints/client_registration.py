@@ -15,7 +15,7 @@ from urllib.parse import unquote, urlsplit
 from authlib.consts import default_json_headers
 from authlib.oauth2.rfc6750.errors import InvalidTokenError
 
-from contracts.actors import new_client_id
+from onehall.contracts.actors import new_client_id
 from services.identity.core import store
 from services.identity.core.clients.domain import SECRET_AUTH_METHODS, Client
 from services.identity.core.encryption import hash_secret, is_secret, new_secret

@@ -8,8 +8,8 @@ from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 from chassis.domain.working_days import age_on, day_of
-from contracts import id_numbers
-from contracts.errors import SessionEnded
+from onehall.contracts import id_numbers
+from onehall.contracts.errors import SessionEnded
 from services.identity.core import store
 from services.identity.core.accounts.roles import usable
 from services.identity.core.encryption import Cipher, DecryptionError, hash_secret, new_secret

@@ -15,8 +15,8 @@ from authlib.oauth2 import OAuth2Error
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
-from contracts import access
-from contracts.errors import NotFound, NotPermitted, SessionEnded
+from onehall.contracts import access
+from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from services.identity.authentication.counter_presence.domain import (
     AUTHORITY,
     CLERK,

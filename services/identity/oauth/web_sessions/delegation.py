@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from services.identity.core import store as identity_store
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN

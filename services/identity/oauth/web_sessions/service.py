@@ -6,7 +6,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.runtime.rpc import rpc
-from contracts.errors import SessionEnded
+from onehall.contracts.errors import SessionEnded
 from services.identity.core.base import rpc_in_transaction
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
 from services.identity.oauth.web_sessions import commands, counter_visits

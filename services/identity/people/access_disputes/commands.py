@@ -6,9 +6,9 @@ import uuid
 
 from chassis.db.rate_limits import refund
 from chassis.messaging import outbox
-from contracts import access
-from contracts.errors import ActionNotAllowed, NotFound
-from contracts.events import LookAnswered, LookReported
+from onehall.contracts import access
+from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.events import LookAnswered, LookReported
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.roles import AUDITOR, require_auditor
 from services.identity.core.audit_log.commands import record_access

@@ -3,9 +3,9 @@ the texts can be."""
 
 from __future__ import annotations
 
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core.text_validation import UNSTORABLE
 
 PURPOSE = "look-reports"

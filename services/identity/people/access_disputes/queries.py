@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from chassis.util import pagination
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.core.accounts.roles import require_auditor
 from services.identity.core.encryption import Cipher, DecryptionError
 from services.identity.core.transaction import Transaction

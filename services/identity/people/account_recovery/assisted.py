@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import uuid
 
-from contracts import access, security
-from contracts.errors import NotFound
+from onehall.contracts import access, security
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.counter_presence import enumeration_limit
 from services.identity.authentication.counter_presence.domain import CLERK, mask_name, require_clerk

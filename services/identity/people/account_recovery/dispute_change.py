@@ -12,8 +12,8 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
-from contracts import security
-from contracts.errors import NotFound
+from onehall.contracts import security
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.auth_factors.reauthentication import require_fresh_owner
 from services.identity.authentication.otp.domain import CHANNEL_OF

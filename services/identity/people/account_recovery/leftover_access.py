@@ -13,7 +13,7 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import datetime
 from typing import Any
 
-from contracts import security
+from onehall.contracts import security
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.auth_factors.domain import PASSKEY, RECOVERY, TOTP
 from services.identity.authentication.otp.domain import ADDRESS_OF, CHANNEL_OF

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.authentication.auth_factors import code_verification, recovery_codes
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.auth_factors.domain import Factors

@@ -9,10 +9,10 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.messaging import outbox
-from contracts import security
-from contracts.actors import SYSTEM
-from contracts.errors import NotFound
-from contracts.events import AccountRegistered
+from onehall.contracts import security
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import NotFound
+from onehall.contracts.events import AccountRegistered
 from services.identity.authentication.auth_factors import store as factor_store
 from services.identity.authentication.security_notices import commands as notices
 from services.identity.authentication.security_notices import disputes

@@ -14,7 +14,7 @@ from datetime import timedelta
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from contracts import security
+from onehall.contracts import security
 from services.identity.authentication.otp import store as code_store
 from services.identity.authentication.otp.domain import ADDRESS_OF
 from services.identity.authentication.security_notices import commands as notices

@@ -8,8 +8,8 @@ from datetime import timedelta
 from typing import Final
 
 from chassis.db import change_log
-from contracts.actors import Actor
-from contracts.errors import Fault, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, NotFound
 from services.identity.core.account_creation import register_account
 from services.identity.core.accounts.domain import Account
 from services.identity.core.accounts.roles import OPERATOR, Post

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from chassis.messaging import outbox
-from contracts.errors import NotPermitted, SignInRefused
-from contracts.events import AccountClosed
+from onehall.contracts.errors import NotPermitted, SignInRefused
+from onehall.contracts.events import AccountClosed
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason

@@ -17,9 +17,9 @@ from dataclasses import replace
 from sqlalchemy import or_, update
 
 from chassis.messaging import outbox
-from contracts import access, security
-from contracts.actors import SYSTEM
-from contracts.events import AccountsJoined
+from onehall.contracts import access, security
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import AccountsJoined
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.counter_presence.domain import CLERK
 from services.identity.authentication.counter_presence.store import is_served

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import func, insert, select, update
 
 from chassis.db.database import Session
-from contracts import access, typed
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts import access, typed
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity.authentication.counter_presence import enumeration_limit
 from services.identity.authentication.counter_presence.domain import CLERK, mask_name, require_clerk
 from services.identity.authentication.counter_presence.store import is_served

@@ -6,8 +6,8 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of, end_of
-from contracts.errors import NotPermitted, ServiceUnavailable, StepUpRequired
-from contracts.identity_documents import ID_NUMBER
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable, StepUpRequired
+from onehall.contracts.identity_documents import ID_NUMBER
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import COUNTER, IN_PERSON, REGISTRY
 from services.identity.core.identifiers.store import list_confirmed_documents

@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Any
 
 from chassis.observability import dependency_health
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.delegation.companies.domain import Licence, read_licence
 from services.identity.people.persons.encrypted_registry_requests import RegistryAccess, RegistryRequest
 from services.identity.people.persons.registry_client import Outcome, Registry, open_http, person_of

@@ -3,8 +3,8 @@ The old address gets a notice, with which the owner can undo the change."""
 
 from __future__ import annotations
 
-from contracts import security
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import security
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.auth_factors.reauthentication import require_fresh_owner, require_fresh_session
 from services.identity.authentication.auth_factors.sign_in_methods import may_add_first_address
 from services.identity.authentication.otp.commands import begin_with_code, check_code

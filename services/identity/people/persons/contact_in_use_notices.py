@@ -12,8 +12,8 @@ from datetime import timedelta
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.messaging import outbox
-from contracts.actors import SYSTEM
-from contracts.events import DetailsClaimed
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.events import DetailsClaimed
 from services.identity.authentication.otp.domain import SMS
 from services.identity.authentication.otp.queries import list_taken
 from services.identity.core import store as identity_store

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.db.prepared_statements import Prepared
-from contracts import access
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.authentication.push_endpoints.commands import addresses_of
 from services.identity.core.accounts.roles import usable
 from services.identity.core.audit_log.commands import CLIENT_DEDUPLICATION_WINDOW, deduplication_key, record_accesses

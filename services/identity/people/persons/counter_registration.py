@@ -11,10 +11,10 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.messaging import outbox
-from contracts import access
-from contracts.actors import SYSTEM
-from contracts.errors import Fault, InvalidInput
-from contracts.events import AccountRegistered
+from onehall.contracts import access
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.events import AccountRegistered
 from services.identity.authentication.counter_presence.commands import make_proof, prove_by_id_number
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER, require_clerk
 from services.identity.core import store as identity_store

@@ -10,7 +10,7 @@ from datetime import datetime
 
 from sqlalchemy import text as statement
 
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core.identifiers.domain import EMAIL
 from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Transaction

@@ -14,7 +14,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.identity.core.encryption import DecryptionError
 from services.identity.core.key_derivation import Keys
 from services.identity.people.persons.registry_client import Outcome

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.core.identifiers.domain import require_document
 from services.identity.core.text_validation import is_name
 

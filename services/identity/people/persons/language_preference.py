@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.core import store
 from services.identity.core.accounts.domain import LOCALES
 from services.identity.core.transaction import Transaction

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.upstreams import store as upstream_store
 from services.identity.authentication.upstreams.domain import NOT_FOR
 from services.identity.core import store as identity_store

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from contracts import access
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core.assurance import PARTNER
 from services.identity.core.audit_log.commands import record_access, record_action
 from services.identity.core.audit_log.domain import DataAccess

@@ -3,7 +3,7 @@ passwords, and all other sessions and recoveries end."""
 
 from __future__ import annotations
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.auth_factors import store
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
 from services.identity.authentication.security_notices.commands import notify_change

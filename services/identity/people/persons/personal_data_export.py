@@ -10,7 +10,7 @@ from typing import Any, Final
 from sqlalchemy import Column, DateTime, Table, select
 
 from chassis.db.database import Session
-from contracts import access
+from onehall.contracts import access
 from services.identity.authentication.auth_factors.tables import code_factors, passkeys, totp_factors
 from services.identity.authentication.push_endpoints.tables import endpoints
 from services.identity.authentication.security_notices.tables import security_notices

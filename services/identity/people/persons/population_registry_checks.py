@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import NotPermitted, ServiceUnavailable
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.identity.core.transaction import Call
 from services.identity.people.persons import assurance_levels, counter_registration
 from services.identity.people.persons.encrypted_registry_requests import (

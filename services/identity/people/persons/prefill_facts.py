@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Row
 
 from chassis.db.prepared_statements import Prepared
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, PHONE
 from services.identity.core.identifiers.store import decrypt_row
 from services.identity.core.transaction import Transaction

@@ -11,8 +11,8 @@ import json
 from dataclasses import replace
 from datetime import timedelta
 
-from contracts import typed
-from contracts.errors import Fault, InvalidInput, NotFound
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.authentication.otp.commands import begin_with_code, check_code, issue_code
 from services.identity.authentication.otp.domain import CHANNEL_OF, Recipient
 from services.identity.core import account_creation

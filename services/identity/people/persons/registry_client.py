@@ -24,8 +24,8 @@ import httpx2
 from chassis.net.ca_bundle import authorities_for
 from chassis.net.proxy_transport import Proxied
 from chassis.observability import dependency_health
-from contracts import typed
-from contracts.identity_documents import ID_NUMBER, parts
+from onehall.contracts import typed
+from onehall.contracts.identity_documents import ID_NUMBER, parts
 
 log = logging.getLogger(__name__)
 

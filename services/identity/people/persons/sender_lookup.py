@@ -3,7 +3,7 @@ is. It returns the account's permanent id, which says nothing about the person."
 
 from __future__ import annotations
 
-from contracts.errors import Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.authentication.push_endpoints import store as endpoints
 from services.identity.authentication.push_endpoints.domain import WECHAT
 from services.identity.core.encryption import hash_secret

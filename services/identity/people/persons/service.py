@@ -9,7 +9,7 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.core.identifiers import store as persons
 from services.identity.core.rate_limits import limiter

@@ -10,8 +10,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from contracts import access
-from contracts.errors import Fault, InvalidInput, SessionEnded
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, SessionEnded
 from services.identity.authentication.counter_presence import domain as presence
 from services.identity.authentication.counter_presence.commands import make_proof
 from services.identity.authentication.counter_presence.domain import CLERK, require_clerk

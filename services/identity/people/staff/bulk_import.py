@@ -12,8 +12,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass, field, replace
 
 from chassis.db.database import Session
-from contracts.errors import Fault, InvalidInput
-from contracts.responses.staff_import import (
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.responses.staff_import import (
     MAX_ROWS,
     StaffDifference,
     StaffError,

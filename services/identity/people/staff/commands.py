@@ -13,9 +13,9 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 
 from chassis.messaging import outbox
-from contracts import access
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import StaffAppointed, StaffEvent, StaffLeft
+from onehall.contracts import access
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import StaffAppointed, StaffEvent, StaffLeft
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.auth_factors.domain import RECOVERY
 from services.identity.authentication.security_notices import commands as notices

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from contracts.responses.staff_import import StaffError
+from onehall.contracts.responses.staff_import import StaffError
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.vault import Vault

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from contracts import typed
-from contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
+from onehall.contracts import typed
+from onehall.contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.core.accounts.domain import MAX_USERNAME, normalize_username
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
 from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, index_key, normalize

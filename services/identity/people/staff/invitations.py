@@ -13,10 +13,10 @@ from collections.abc import Collection
 from datetime import timedelta
 
 from chassis.messaging import outbox
-from contracts import security
-from contracts.errors import NotFound, NotPermitted
-from contracts.events import SecurityChanged
-from contracts.responses.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
+from onehall.contracts import security
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.events import SecurityChanged
+from onehall.contracts.responses.staff_invitations import INVITATION_DAYS, MAX_SLIPS, Slip
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.core.transaction import Transaction
 from services.identity.people.account_recovery.domain import OPERATOR

@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from contracts import typed
-from contracts.errors import Fault, UsernameTaken
+from onehall.contracts import typed
+from onehall.contracts.errors import Fault, UsernameTaken
 from services.identity.core.account_creation import require_own_name
 from services.identity.core.accounts.domain import LOCALES, Account, normalize_username, require_valid_account
 from services.identity.core.accounts.roles import Post, in_order

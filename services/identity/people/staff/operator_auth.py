@@ -7,7 +7,7 @@ an operator now. It is not enough that they were one when their token was issued
 
 from __future__ import annotations
 
-from contracts.errors import NotPermitted, SignInTooOld
+from onehall.contracts.errors import NotPermitted, SignInTooOld
 from services.identity.authentication.auth_factors.domain import is_two_factors, needs_second_factor
 from services.identity.authentication.auth_factors.reauthentication import require_fresh_owner
 from services.identity.authentication.sessions.queries import require_owner

@@ -7,12 +7,12 @@ from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
-from contracts import access
-from contracts.actors import STAFF_ROLES
-from contracts.city import InUse
-from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from contracts.responses.staff_import import SHEET_ROLES, ListedStaff
-from contracts.responses.staff_invitations import InvitedCount
+from onehall.contracts import access
+from onehall.contracts.actors import STAFF_ROLES
+from onehall.contracts.city import InUse
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.staff_import import SHEET_ROLES, ListedStaff
+from onehall.contracts.responses.staff_invitations import InvitedCount
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR
 from services.identity.core.audit_log.commands import record_access

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from contracts import security
-from contracts.actors import SYSTEM
-from contracts.errors import NotFound
+from onehall.contracts import security
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import NotFound
 from services.identity.authentication.security_notices import commands as notices
 from services.identity.authentication.upstreams import store as upstream_store
 from services.identity.authentication.upstreams.base import Person

@@ -8,10 +8,10 @@ from typing import Any
 
 from chassis.db import change_log
 from chassis.runtime.rpc import rpc
-from contracts.city import InUse
-from contracts.errors import Fault, InvalidInput
-from contracts.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
-from contracts.responses.staff_invitations import InvitedCount, Slip
+from onehall.contracts.city import InUse
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
+from onehall.contracts.responses.staff_invitations import InvitedCount, Slip
 from services.identity.core.accounts.roles import require_operator
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.core.transaction import Transaction

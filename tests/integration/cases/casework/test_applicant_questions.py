@@ -4,8 +4,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import feature_gates
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.filters import EventFilter, matches
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.filters import EventFilter, matches
 from services.cases.casework import case_file
 from services.cases.casework.applicant_questions import commands
 from services.cases.core.handling import assignable_officers

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
-from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
-from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
+from onehall.contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases.casework import case_actions, one_step_decision
 from services.cases.casework.progress import queries as progress
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, CaseChanged
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged
 from tests.support.cases.workflow import CATALOGUE, CLERK, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
 FORM = dict(CATALOGUE.get("elderly-card").description["example"])

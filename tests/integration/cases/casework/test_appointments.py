@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.casework.appointments import commands as appointments
 from tests.support.cases.appointments import VISIT, Visited
 from tests.support.cases.second_officer import CLERK, NOW

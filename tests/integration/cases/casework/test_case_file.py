@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.util import pagination
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import personal_data_export
 from services.cases.casework import case_file
 from services.cases.catalogue.yaml_loader import shipped

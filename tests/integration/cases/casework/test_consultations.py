@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
-from contracts.actors import SYSTEM, Actor
-from contracts.envelope import Envelope
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions
 from services.cases.casework.consultations import commands as opinions
 from services.cases.casework.consultations import queries as opinion_queries

@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
-from contracts.actors import SYSTEM
-from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress.store import list_requests

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.util import readable_codes, request_context
-from contracts import typed
-from contracts.actors import Actor
-from contracts.errors import NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts import typed
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework import case_actions
 from services.cases.casework.progress import commands as progress_commands
 from services.cases.casework.progress import queries, rateable_encounters

@@ -8,10 +8,10 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM, Actor, Mandate
-from contracts.envelope import Envelope
-from contracts.events import RatingChanged, RatingGiven, RectificationClosed, RectificationOpened
-from contracts.events.rectifications import HISTORY_OF
+from onehall.contracts.actors import SYSTEM, Actor, Mandate
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import RatingChanged, RatingGiven, RectificationClosed, RectificationOpened
+from onehall.contracts.events.rectifications import HISTORY_OF
 from services.cases.casework import case_actions, case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.progress import queries

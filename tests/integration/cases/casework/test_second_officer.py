@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.second_officer_confirmation import commands as confirmation_commands
 from services.cases.documents.declarations import verification

@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged, VersionNeeded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged, VersionNeeded
 from services.cases.casework import case_file
 from services.cases.casework.standard_texts import commands, queries, store
 from services.cases.casework.standard_texts.demo import seed_texts

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.core.handling import assignable_officers
 from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists import bulk_assignment, next_case

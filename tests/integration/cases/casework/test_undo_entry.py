@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.casework import case_file
 from services.cases.casework.undo_entry import commands as undo_commands
 from tests.support.cases.transactions import transaction

@@ -13,8 +13,8 @@ from sqlalchemy import Engine, event, text
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Mainland, Override, UniformCalendars
 from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
 from chassis.util.pagination import encode
-from contracts.actors import Actor
-from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_file, one_step_decision
 from services.cases.casework.progress import queries as progress
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION

@@ -14,10 +14,10 @@ from sqlalchemy.exc import DBAPIError
 
 from chassis.db import change_log
 from chassis.db.job_scheduler import Due
-from contracts.actors import Actor
-from contracts.city import empty_directory
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, ItemNotOnline, NotPermitted, ServiceUnavailable
+from onehall.contracts.actors import Actor
+from onehall.contracts.city import empty_directory
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, ItemNotOnline, NotPermitted, ServiceUnavailable
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue import cache, home_page, launch_readiness, publishing, store, withdrawal, yaml_loader

@@ -16,9 +16,9 @@ from sqlalchemy.engine import Engine
 from chassis.db import startup_log
 from chassis.domain import places_file
 from cli.doctor import places_file as doctor
-from contracts.actors import Actor
-from contracts.city import empty_directory
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.city import empty_directory
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.hall_queue import store as tickets
 from services.cases.integrations.subscriptions import commands as subscriptions

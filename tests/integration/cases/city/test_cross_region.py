@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, VersionNeeded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, VersionNeeded
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import assignable_officers

@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.casework import case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import access_log, store

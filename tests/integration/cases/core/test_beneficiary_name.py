@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from contracts.actors import Actor, Mandate
+from onehall.contracts.actors import Actor, Mandate
 from services.cases.casework import case_actions
 from services.cases.casework.progress.queries import list_standing
 from services.cases.core.beneficiary_name import list_named, mask_name

@@ -9,8 +9,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases

@@ -8,8 +8,8 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.external_references import store
 from services.cases.core.external_references.domain import MAX_LENGTH, require_reference

@@ -21,10 +21,10 @@ from sqlalchemy import NullPool, create_engine, text
 
 from chassis.db.database import Database
 from chassis.relay.replay_store import routing_condition
-from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
-from contracts.events import CaseRatingChanged, CaseRectificationOpened
-from contracts.filters import matches
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
+from onehall.contracts.events import CaseRatingChanged, CaseRectificationOpened
+from onehall.contracts.filters import matches
 from services.cases.casework import case_actions
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.rating_event_handler import enter_rating

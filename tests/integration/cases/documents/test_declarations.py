@@ -12,8 +12,8 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db import job_scheduler
 from chassis.domain.calendars import UniformCalendars
 from chassis.domain.working_days import WEEKDAYS
-from contracts.actors import SYSTEM, Actor, Mandate
-from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import SYSTEM, Actor, Mandate
+from onehall.contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import encryption, store

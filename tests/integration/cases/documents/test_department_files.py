@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.actors import WORK_SCOPE, Actor
 from services.cases.casework import case_actions
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers

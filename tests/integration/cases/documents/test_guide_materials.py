@@ -9,9 +9,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
-from contracts.identity_documents import ID_NUMBER as CARD
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.identity_documents import ID_NUMBER as CARD
 from services.cases.casework import case_file
 from services.cases.catalogue import cache
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

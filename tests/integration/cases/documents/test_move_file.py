@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.documents.attachments import move_file
 from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures

@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.prefilling.queries import get_known_answers

@@ -13,9 +13,9 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db import job_scheduler
-from contracts.actors import Actor, Mandate
-from contracts.envelope import Envelope
-from contracts.errors import (
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import (
     DraftChanged,
     IdempotencyKeyReused,
     InvalidInput,

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from contracts.actors import Actor, Mandate
+from onehall.contracts.actors import Actor, Mandate
 from services.cases.casework import case_actions
 from services.cases.filing import application_checks as case_application_checks
 from services.cases.filing import submission

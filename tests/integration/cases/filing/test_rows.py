@@ -9,9 +9,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import CorrectionAlreadyRequested, InvalidInput
 from gateway.api.item_schemas import Granted, ItemDocument
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CorrectionAlreadyRequested, InvalidInput
 from services.cases import personal_data_export
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress.queries import list_standing

@@ -6,8 +6,8 @@ from itertools import count
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store

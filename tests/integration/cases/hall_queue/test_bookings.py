@@ -12,9 +12,9 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.domain.places import Hall
 from chassis.domain.working_days import Weekdays
-from contracts.actors import Actor, Mandate
-from contracts.city import most_bookable
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.city import most_bookable
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.queries import load_draft

@@ -11,8 +11,8 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import run_due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import LOCAL
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
 from services.cases import account_merge, personal_data_export
 from services.cases.city import directory
 from services.cases.city.cross_region.city_directory import Places

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress import queries as progress
 from services.cases.catalogue import cache, store

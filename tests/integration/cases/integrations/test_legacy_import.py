@@ -16,9 +16,9 @@ from sqlalchemy import text
 
 import cli.commands.legacy_import
 import cli.common.progress
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import InvalidInput
 from gateway.files.store import FileStore
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import InvalidInput
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_contact.queries import list_postal_addresses

@@ -13,9 +13,9 @@ from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
 from chassis.domain.places import Office as RegionalOffice
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.envelope import Envelope
-from contracts.errors import (
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import (
     ASSIGNMENT,
     ActionNotAllowed,
     CaseChanged,

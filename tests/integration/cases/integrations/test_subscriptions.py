@@ -13,8 +13,8 @@ from sqlalchemy import text
 from chassis.messaging import subscriptions
 from chassis.relay.replay_store import ReplayStore
 from chassis.util import pagination
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     AgreementNeeded,
     DeadLettersInHand,
     InvalidInput,

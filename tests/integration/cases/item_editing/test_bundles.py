@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from chassis.util import clock
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.source import publishing
 from tests.support.cases.bundles import part_sources
 from tests.support.cases.city import Replica

@@ -8,8 +8,8 @@ from functools import partial
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing import new_items, store
 from tests.support.cases.city import Replica

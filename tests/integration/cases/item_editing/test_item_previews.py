@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy import inspect, text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.catalogue import yaml_loader
 from tests.support.cases.city import Replica
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client

@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.db import change_log
-from contracts.actors import Actor
-from contracts.errors import ItemNotOnline, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ItemNotOnline, NotFound, NotPermitted
 from services.cases.catalogue import store
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.opening import queries, service

@@ -14,8 +14,8 @@ from sqlalchemy import text
 from chassis.db import feature_gates
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from contracts.actors import Actor
-from contracts.errors import ItemNotOnline, NotFound, NotPermitted, TextChanged
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ItemNotOnline, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue import store, yaml_loader
 from services.cases.catalogue.publishing import seed
 from services.cases.catalogue.source import publishing

@@ -9,8 +9,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped

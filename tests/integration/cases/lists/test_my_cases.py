@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases import personal_data_export
 from services.cases.casework import case_actions
 from services.cases.catalogue.home_page import TTL_SECONDS, Popular

@@ -6,8 +6,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceUnavailable
 from services.cases.reports.failed_searches import store
 from services.cases.reports.failed_searches.masking import mask_searches
 from services.cases.reports.findings import queries

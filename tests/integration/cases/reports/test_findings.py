@@ -12,10 +12,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.migrate import migrate
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as case_store

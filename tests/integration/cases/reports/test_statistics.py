@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.working_days import LOCAL
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import case_actions
 from services.cases.core import store as case_store
 from services.cases.reports.statistics import store

@@ -13,7 +13,7 @@ import pytest
 from chassis import migrate as migrating
 from chassis import tables
 from chassis.migrate import migrate
-from contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES
 from onehall.local.platform import Platform
 from tests.schema_snapshots import dump_schema
 from tests.support.servers.old_schemas import empty_database

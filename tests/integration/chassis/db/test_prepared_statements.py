@@ -14,7 +14,7 @@ from chassis.db import prepared_statements
 from chassis.db.database import Database
 from chassis.db.pipelining import PipelinedCursor
 from chassis.db.prepared_statements import CombinedQuery, Prepared
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from onehall.local.platform import Platform
 from tests.support.checks.sql_counter import counting
 

@@ -19,8 +19,8 @@ from pika.exceptions import ChannelClosedByBroker
 
 from chassis.broker_definitions import password_name
 from chassis.messaging import broker_topology
-from contracts import topology
-from contracts.broker_accounts import NAMES, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, accounts, rpc_queue
+from onehall.contracts import topology
+from onehall.contracts.broker_accounts import NAMES, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, accounts, rpc_queue
 from onehall.local.environment import broker_account, broker_password
 from onehall.local.platform import Platform
 

@@ -13,9 +13,9 @@ from chassis.messaging.inbox import Outcome, PredecessorMissing
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.dead_letter_positions import DeadLetterPositions
 from chassis.relay.replay_store import DeadLetter as DeadPosition
-from contracts import topology
-from contracts.envelope import REPLAY_HEADER, Envelope
-from contracts.events import Event, EvidenceAnswered, RatingGiven, RatingInvited
+from onehall.contracts import topology
+from onehall.contracts.envelope import REPLAY_HEADER, Envelope
+from onehall.contracts.events import Event, EvidenceAnswered, RatingGiven, RatingInvited
 
 QUEUE = topology.service_queue("notify", "rating")
 

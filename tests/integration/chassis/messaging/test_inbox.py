@@ -15,8 +15,8 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.messaging import inbox
 from chassis.messaging.inbox import Outcome
-from contracts.envelope import Envelope
-from contracts.events import CaseSubmitted
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseSubmitted
 
 pytestmark = pytest.mark.no_retry
 

@@ -23,9 +23,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.messaging import inbox, outbox
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.events import CaseAccepted
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseAccepted
 from onehall.local.platform import Platform
 
 WORKERS, REPLICAS, ATTEMPTS = 10, 2, 3

@@ -18,9 +18,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.messaging import broker_topology
-from contracts import topology
-from contracts.envelope import Envelope
-from contracts.events import CaseClosed
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseClosed
 from tests.support.rating.queues import QUEUE
 from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import SLOW, kill, wait_until

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.relay.management_api import Management
-from contracts import topology
+from onehall.contracts import topology
 from tests.support.messaging.subscriptions import Subscription, Writer
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 

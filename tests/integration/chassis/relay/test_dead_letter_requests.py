@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.messaging import queue_repair_requests
-from contracts.dead_letters import id_in
-from contracts.envelope import REPLAY_HEADER, Envelope
-from contracts.events import CaseAccepted
+from onehall.contracts.dead_letters import id_in
+from onehall.contracts.envelope import REPLAY_HEADER, Envelope
+from onehall.contracts.events import CaseAccepted
 from tests.support.messaging.subscriptions import Subscription, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.variants import long

@@ -10,10 +10,10 @@ from psycopg2.errors import ReadOnlySqlTransaction
 
 from chassis.messaging import outbox
 from chassis.relay.store import OutboxStore
-from contracts import topology
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
-from contracts.events import RatingInvited
+from onehall.contracts import topology
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import RatingInvited
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.support.servers.read_only_database import all_sessions_read_only
 from tests.variants import long

@@ -13,8 +13,8 @@ from chassis.messaging.dead_letters import DeadLetters, Filter
 from chassis.migrate import migrate
 from chassis.relay.management_api import Management
 from chassis.relay.replayer import BATCH, NEAR
-from contracts import topology
-from contracts.filters import EventFilter
+from onehall.contracts import topology
+from onehall.contracts.filters import EventFilter
 from tests.support.messaging.subscriptions import Subscription, Writer, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.variants import long

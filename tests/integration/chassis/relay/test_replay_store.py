@@ -13,8 +13,8 @@ from chassis.messaging import replays
 from chassis.relay import replay_store
 from chassis.relay.filter_history import FilterHistory
 from chassis.relay.replay_store import SPAN, ReplayStore, routing_condition
-from contracts import topology
-from contracts.filters import MOST_PATTERNS, TYPES, EventFilter, matches
+from onehall.contracts import topology
+from onehall.contracts.filters import MOST_PATTERNS, TYPES, EventFilter, matches
 
 KEYS = [
     f"{type_}.{department}.511602.{kind}.{item}"

@@ -14,9 +14,9 @@ import psycopg2
 import pytest
 
 from chassis.messaging import broker_topology
-from contracts import topology
-from contracts.envelope import CONTENT_TYPE, Envelope
-from contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
+from onehall.contracts import topology
+from onehall.contracts.envelope import CONTENT_TYPE, Envelope
+from onehall.contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
 from onehall.local import health_check
 from onehall.local.environment import broker_account
 from tests.support.rating.queues import DELAYS, QUEUE

@@ -11,10 +11,10 @@ import pika
 import pytest
 
 from chassis.messaging import broker_topology
-from contracts import topology
-from contracts.envelope import Envelope
-from contracts.events import CaseClosed
-from departments import Subscriber, connecting
+from onehall.contracts import topology
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseClosed
+from onehall.departments import Subscriber, connecting
 from tests.support.factories.webhooks import events, new_case
 from tests.support.messaging.department_broker import Command, Department, event, numbers
 from tests.support.messaging.department_broker import running as subscribing

@@ -9,9 +9,9 @@ import pika
 import pytest
 
 from chassis.messaging import broker_topology
-from contracts import topology
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
+from onehall.contracts import topology
 from onehall.local import health_check
 from tests.support.servers.processes import SLOW, running, wait_until
 

@@ -12,8 +12,8 @@ import pytest
 from sqlalchemy import select
 
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.authentication.otp import commands, domain, queries
 from services.identity.authentication.otp import store as code_store
 from services.identity.authentication.otp.domain import Proved, Recipient

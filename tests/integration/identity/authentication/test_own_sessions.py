@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted, SessionEnded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted, SessionEnded
 from services.identity.authentication.sessions import own_sessions
 from services.identity.authentication.sessions.domain import SESSION_IDLE
 from services.identity.login import by_password

@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted, SessionEnded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, SessionEnded
 from services.identity.authentication.push_endpoints import commands
 from services.identity.authentication.push_endpoints.domain import MAX_ENDPOINTS
 from services.identity.authentication.sessions import commands as sessions

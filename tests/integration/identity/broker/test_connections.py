@@ -19,7 +19,7 @@ from joserfc.jwk import ECKey
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, ProbableAuthenticationError
 
 from chassis.messaging import broker_topology
-from contracts import topology
+from onehall.contracts import topology
 from onehall.local.platform import Platform
 from services.identity.broker.connections import ConnectionCloser
 from services.identity.broker.management import Management

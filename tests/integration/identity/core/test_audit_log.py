@@ -10,11 +10,11 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
-from contracts import access
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.events import DataViewed
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.events import DataViewed
 from services.identity.core.audit_log import commands, hash_chain, prune_records, queries, retention, store
 from services.identity.core.audit_log.domain import Cut, DataAccess, Entry, Link, retention_cutoff
 from services.identity.core.encryption import Cipher

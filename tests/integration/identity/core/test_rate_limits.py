@@ -14,8 +14,8 @@ from sqlalchemy import text
 
 from chassis.db.rate_limits import client_network
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import SignInRefused, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import SignInRefused, TooManyAttempts
 from services.identity import demo
 from services.identity.authentication.otp import commands as codes
 from services.identity.authentication.otp.domain import Recipient

@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity.authentication.otp import commands as codes
 from services.identity.authentication.otp import queries as otp_queries
 from services.identity.authentication.otp.domain import SMS, Recipient

@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInRefused
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SignInRefused
 from services.identity.core.audit_log import store as access_log
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.identity.delegation.postal_addresses import commands
 from services.identity.delegation.postal_addresses.commands import Printer
 from services.identity.people.persons import account_closure, contacts, personal_data_export

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import insert
 
-from contracts.errors import SessionEnded
+from onehall.contracts.errors import SessionEnded
 from services.identity.core.identifiers.tables import assurance_changes
 from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store

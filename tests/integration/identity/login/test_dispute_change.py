@@ -13,7 +13,7 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from contracts.errors import SessionEnded, SignInRefused
+from onehall.contracts.errors import SessionEnded, SignInRefused
 from services.identity.authentication.auth_factors import enrolment, passkeys
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.sessions import push_subscriptions

@@ -6,8 +6,8 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import func, select
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.identity import commands as identity
 from services.identity.login.form_recovery import commands
 from services.identity.login.form_recovery.domain import MAX_BYTES, MAX_FORMS

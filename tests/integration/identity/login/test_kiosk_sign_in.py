@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.db.rate_limits import Rule
 from chassis.util import request_context
-from contracts import security
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
+from onehall.contracts import security
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from services.identity.authentication.sessions.domain import KIOSK_IDLE
 from services.identity.core.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
 from services.identity.login import at_kiosk

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from sqlalchemy import select, text
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
 from services.identity.authentication.auth_factors import enrolment, store
 from services.identity.authentication.auth_factors.domain import STEP_ATTEMPTS
 from services.identity.authentication.otp.tables import one_time_codes

@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from sqlalchemy import text
 
 from chassis.util import request_context
-from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
 from services.identity.authentication.auth_factors import enrolment, passkeys, store
 from services.identity.authentication.auth_factors.domain import MAX_PASSKEYS
 from services.identity.authentication.security_notices.commands import notify_change

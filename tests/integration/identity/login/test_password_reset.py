@@ -13,8 +13,8 @@ import pytest
 from sqlalchemy import event, select, text
 
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from contracts.errors import InvalidInput, NotFound, SignInRefused
+from onehall.contracts.errors import InvalidInput, NotFound, SignInRefused
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as persons

@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.key_rotation import reencrypt
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
 from services.identity.authentication.auth_factors import enrolment, store
 from services.identity.authentication.auth_factors.domain import KEY_PURPOSE, STEP_ATTEMPTS
 from services.identity.authentication.auth_factors.tables import totp_factors

@@ -7,10 +7,10 @@ import json
 
 import pytest
 
-from contracts.actors import FILE_SCOPE
-from contracts.errors import InvalidInput
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth import oauth_endpoints
+from onehall.contracts.actors import FILE_SCOPE
+from onehall.contracts.errors import InvalidInput
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.tables import logout_notices
 from services.identity.core.clients.domain import AUTH_METHODS, GRANTS, MACHINE_SCOPES, SCOPES

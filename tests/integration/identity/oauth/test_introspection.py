@@ -7,7 +7,7 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import KeySet
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.core.clients.domain import CLIENT_CREDENTIALS
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_clients import register

@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select, text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.identity import commands
 from services.identity.authentication.security_notices.tables import security_notices
 from services.identity.core.clients.domain import Client

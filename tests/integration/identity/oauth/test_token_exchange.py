@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select, text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.id_numbers import with_check_digit
 from services.identity import commands
 from services.identity.authentication.counter_presence import commands as presence_commands
 from services.identity.authentication.counter_presence import tables

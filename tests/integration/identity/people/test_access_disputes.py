@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts import access
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts import access
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     ActionNotAllowed,
     InvalidInput,
     NotFound,

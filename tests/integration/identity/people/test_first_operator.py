@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import text
 
 from cli.doctor import initial_setup
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import publishing, yaml_loader
 from services.identity.core.identifiers import store as identifiers
 from services.identity.core.identifiers.domain import Particulars

@@ -8,8 +8,8 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
 from services.identity.authentication.sessions.queries import get_session
 from services.identity.core.accounts.roles import Post, require_operator
 from services.identity.core.audit_log import cli_listing

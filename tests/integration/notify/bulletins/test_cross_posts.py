@@ -11,7 +11,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
 from services.notify.bulletins import commands, cross_posts
 from services.notify.channels.wechat import WechatSettings
 from services.notify.channels.wechat_account import WechatAccount

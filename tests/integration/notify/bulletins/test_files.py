@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM
-from contracts.errors import BulletinActionNotAllowed, BulletinIsOwn, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import BulletinActionNotAllowed, BulletinIsOwn, InvalidInput, NotFound, NotPermitted
 from services.notify.bulletins import files, queries, validation
 from tests.support.notify.bulletins import NAME, Office, office, officer, received, upload  # noqa: F401 - a fixture
 

@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
-from contracts.actors import Actor
-from contracts.envelope import Envelope
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import (
     BulletinActionNotAllowed,
     BulletinChanged,
     BulletinIsOwn,
@@ -18,7 +18,7 @@ from contracts.errors import (
     NotFound,
     NotPermitted,
 )
-from contracts.events import ItemChanged
+from onehall.contracts.events import ItemChanged
 from services.notify.bulletins import commands, queries, search_index
 from services.notify.bulletins.public_search import Filters
 from tests.support.notify.bulletins import NAMES, NOW, office, officer

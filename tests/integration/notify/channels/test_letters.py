@@ -12,8 +12,8 @@ import pytest
 
 from chassis.db.database import Database
 from chassis.domain.working_days import LOCAL, WEEKDAYS
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
 from services.notify.contact_and_case_client import Contact

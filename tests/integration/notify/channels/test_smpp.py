@@ -18,7 +18,7 @@ import trustme
 from sqlalchemy import select
 
 from chassis.db.database import Database
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels import smpp
 from services.notify.channels.base import Interrupted, Message, Receipt, Refused, Unavailable

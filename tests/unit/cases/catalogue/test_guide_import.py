@@ -9,8 +9,8 @@ import openpyxl
 import pytest
 
 from cli.common import i18n
-from contracts.city import empty_directory
-from contracts.questions import conditional_documents
+from onehall.contracts.city import empty_directory
+from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList, Report

@@ -15,7 +15,7 @@ from openpyxl.utils.datetime import CALENDAR_MAC_1904
 from chassis.domain.department_codes import department_of
 from chassis.util.chinese_scripts import to_simplified, to_traditional
 from chassis.util.spreadsheets.table_reader import tables
-from contracts.filters import is_part
+from onehall.contracts.filters import is_part
 from services.cases.catalogue.data_import import sheet_reader as list_tables
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList

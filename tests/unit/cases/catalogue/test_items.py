@@ -5,8 +5,8 @@ import pytest
 import yaml
 
 from chassis.util.yaml_files import read_shipped
-from contracts import identity_documents
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts import identity_documents
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Filter

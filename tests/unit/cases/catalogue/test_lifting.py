@@ -4,7 +4,7 @@ from copy import deepcopy
 
 import pytest
 
-from contracts.questions import Form
+from onehall.contracts.questions import Form
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.publishing import digest
 from services.cases.catalogue.rules_without_wording import rules_of

@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from chassis.util.pagination import MAX_LIMIT
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.search import tokenizer

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from contracts.questions import Form
+from onehall.contracts.questions import Form
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.rules import validation

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from chassis.domain.department_codes import department_of
-from contracts.city import empty_directory
+from onehall.contracts.city import empty_directory
 from services.cases.catalogue import directory_checks
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import LANGUAGES, Catalogue, ServiceItem

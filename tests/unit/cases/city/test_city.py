@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 
 from chassis.domain import directory_errors, service_referrals
-from contracts.city import MAX_ENTRIES, empty_directory
-from contracts.errors import InvalidInput
-from contracts.fuzzy_lookup import Spellings
+from onehall.contracts.city import MAX_ENTRIES, empty_directory
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.city import directory, directory_diff, directory_validation, site_settings_validation
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of

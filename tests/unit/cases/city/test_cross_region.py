@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.domain.places_file import InvalidPlacesFile
-from contracts.actors import Actor
-from contracts.errors import NotFiledHere
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFiledHere
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city import code_labels
 from services.cases.city.cross_region import city_directory, contacts, domain

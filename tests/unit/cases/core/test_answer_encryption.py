@@ -9,7 +9,7 @@ from joserfc import jwe
 from joserfc.jwk import ECKey
 
 from chassis.crypto.encryption import DecryptionError
-from departments.answers import sealed
+from onehall.departments.answers import sealed
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
 
 OLD, NEW = "A" * 43, "B" * 43

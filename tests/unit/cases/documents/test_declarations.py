@@ -5,7 +5,7 @@ from hashlib import sha256
 
 import pytest
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.attachments.domain import declarable

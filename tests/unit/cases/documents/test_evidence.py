@@ -9,7 +9,7 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.documents.evidence import domain
 from services.cases.documents.evidence.domain import Answer, Evidence
 

@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput
-from contracts.evidence import ANSWER_SCOPE
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.evidence import ANSWER_SCOPE
 from services.cases.documents.evidence import source_answers
 from services.cases.documents.evidence_sources.agreements import (
     Agreement,

@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from contracts.errors import InvalidInput
-from contracts.questions import Form
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Form
 from services.cases.filing.drafts.changes import MAX_ROWS_EVER, require_within_limits, split
 from services.cases.filing.drafts.domain import SaveId, begun, carry_over, merge
 from services.cases.rules import validation

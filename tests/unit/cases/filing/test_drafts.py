@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.errors import InvalidInput
-from contracts.questions import Form
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Form
 from services.cases.filing.drafts.domain import SaveId, begun, carry_over, has_unseen_changes, merge
 
 NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
-from contracts.filters import ANY, TYPES, EventFilter, matches
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.filters import ANY, TYPES, EventFilter, matches
 from services.cases.integrations.subscriptions import domain, filters
 from services.cases.integrations.subscriptions.domain import Agreement, Owner
 from services.cases.rules.workflow.roles import applicant_of, roles_of

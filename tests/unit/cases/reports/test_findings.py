@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 
 from chassis.domain.working_days import WEEKDAYS
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.cases.lists import filters
 from services.cases.lists.queries import scope_of
 from services.cases.reports.findings.domain import Key, read_key

@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput
-from contracts.questions import MAX_ROWS
 from gateway.web.csrf_and_security_headers import MAX_BODY
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import MAX_ROWS
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.rules import validation
 from tests.support.cases.company_item import company_answers, company_item

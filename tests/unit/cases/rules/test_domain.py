@@ -5,8 +5,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import (
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import (
     ActionNotAllowed,
     CaseChanged,
     CorrectionAlreadyRequested,

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.cases.rules import validation
 
 SCHEMA = {

@@ -10,9 +10,9 @@ import pytest
 
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.places import Places
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.errors import ServiceUnavailable
-from contracts.regions import is_competent, is_within
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.regions import is_competent, is_within
 from services.cases.service import CasesService
 from services.rating.service import RatingService
 from tests.support.cases.places import read_places

@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from chassis.domain.masking import Masked, find_names, mask
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 
 SHOWN = {
     "王小明说停车位太少了": "**说停车位太少了",

@@ -9,7 +9,7 @@ import pytest
 from chassis.domain.calendars import Published
 from chassis.domain.opening_hours import format_hours, is_valid, parse, parse_closed, status_at, times_on
 from chassis.domain.working_days import LOCAL
-from contracts.city import OpeningHours
+from onehall.contracts.city import OpeningHours
 
 TODAY = date(2026, 12, 20)
 MAINLAND = Published().of("511602")

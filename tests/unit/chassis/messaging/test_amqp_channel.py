@@ -15,7 +15,7 @@ from kombu.message import Message
 
 from chassis.messaging import amqp_channel as channels
 from chassis.messaging.amqp_channel import ConfirmingChannel, ResilientConsumer
-from contracts.topology import DAMAGED_SECONDS
+from onehall.contracts.topology import DAMAGED_SECONDS
 
 
 @dataclass

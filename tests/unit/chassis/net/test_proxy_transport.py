@@ -12,7 +12,7 @@ import httpx2
 import pytest
 
 from chassis.net.proxy_transport import AsyncProxied, Proxied
-from contracts.proxies import proxy_for
+from onehall.contracts.proxies import proxy_for
 
 PROXY = "http://proxy.example:3128"
 EXTERNAL_URL = "https://sms.provider.example/send"

@@ -13,7 +13,7 @@ from chassis.relay.consumer_progress import (
     QueueCounts,
     Watermark,
 )
-from contracts.topology import ACKNOWLEDGE_SECONDS
+from onehall.contracts.topology import ACKNOWLEDGE_SECONDS
 
 NOTHING = QueueCounts()
 

@@ -10,7 +10,7 @@ import pytest
 from chassis.relay import dead_letter_positions
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.dead_letter_positions import READ_SECONDS, DeadLetterPositions
-from contracts import topology
+from onehall.contracts import topology
 
 QUEUE = topology.service_queue("rating", "cases")
 

@@ -13,7 +13,7 @@ from chassis.observability import statusz
 from chassis.relay.management_api import BrokerState, Depth, Management
 from chassis.relay.stuck_queues import BLIND_SECONDS, STUCK_SECONDS, StuckQueueDetector
 from chassis.relay.topology_repair import QueueMonitor
-from contracts import topology
+from onehall.contracts import topology
 
 
 def queue(name: str, *online: str, members: tuple[str, ...] = ("a",)) -> dict[str, Any]:

@@ -11,9 +11,9 @@ from chassis.messaging import inbox
 from chassis.runtime.event_handlers import handle_batch, on_event
 from chassis.runtime.service import _log_call, _outcome
 from chassis.util import request_context
-from contracts.envelope import Envelope
-from contracts.errors import NotPermitted, ServiceUnavailable
-from contracts.events import CaseSubmitted
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
+from onehall.contracts.events import CaseSubmitted
 
 
 class ReadOnly(Exception):

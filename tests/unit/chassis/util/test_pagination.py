@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from chassis.util.pagination import decode_time_and_id, encode, encode_time_and_id
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RELEASED = {

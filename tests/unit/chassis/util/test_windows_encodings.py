@@ -14,9 +14,9 @@ import trustme
 from click.testing import CliRunner
 
 from chassis.webhooks.settings import OutboundSettings
-from contracts.certificates import certificates_in
-from departments import ClientCredentials, answering
-from departments.options import credentials_of, signing_in
+from onehall.contracts.certificates import certificates_in
+from onehall.departments import ClientCredentials, answering
+from onehall.departments.options import credentials_of, signing_in
 
 ENCODINGS: dict[str, Callable[[str], bytes]] = {
     "lines of Windows": lambda text: text.replace("\n", "\r\n").encode(),

@@ -3,7 +3,7 @@
 import pytest
 
 from chassis.util import yaml_files
-from contracts.encodings import decode
+from onehall.contracts.encodings import decode
 
 TEXT = "name: 市民中心\ncode: 甲\n"
 

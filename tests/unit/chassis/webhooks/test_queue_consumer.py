@@ -12,7 +12,7 @@ from aiormq.exceptions import ConnectionInternalError
 
 from chassis.webhooks import queue_consumer
 from chassis.webhooks.queue_consumer import WebhookConsumer
-from contracts.topology import DAMAGED_SECONDS
+from onehall.contracts.topology import DAMAGED_SECONDS
 
 WHOLE, DAMAGED = ("dept.a.whole", "1"), ("dept.a.damaged", "2")
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ASSIGNMENT, CaseChanged, NotPermitted
+from onehall.contracts.errors import ASSIGNMENT, CaseChanged, NotPermitted
 from tests.support.gateway.fakes import ACCOUNT, CASE, FakeRpc, GatewayClient, bearer, make_gateway_client
 
 OFFICIAL = {"id": "8017", "name": "欧阳明"}

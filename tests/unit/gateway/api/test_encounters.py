@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 SHOWN = {"number": "OH-1", "encounters": []}

@@ -9,7 +9,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from contracts.errors import StepUpRequired
+from onehall.contracts.errors import StepUpRequired
 from tests.support.gateway.applicant_client import KEY, FakeDraft
 from tests.support.gateway.fakes import (
     BASE,

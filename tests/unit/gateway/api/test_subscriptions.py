@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import AgreementNeeded, InvalidInput, ReplayTooSoon, TooManySubscriptions, TooManyWaiting
+from onehall.contracts.errors import AgreementNeeded, InvalidInput, ReplayTooSoon, TooManySubscriptions, TooManyWaiting
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from contracts import errors
+from onehall.contracts import errors
 from tests.support.gateway.api import EVERY_SCOPE, FILING, api_operations, describe, sample_url
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 

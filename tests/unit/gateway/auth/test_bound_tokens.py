@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ServiceUnavailable, SessionEnded
+from onehall.contracts.errors import ServiceUnavailable, SessionEnded
 from tests.support.factories.dpop_proofs import make_key, make_proof
 from tests.support.gateway.fakes import BASE, CASE, FakeRpc, GatewayClient, bearer, make_gateway_client, make_token
 

@@ -9,9 +9,9 @@ from urllib.parse import urlencode
 
 import pytest
 
-from contracts.errors import InvalidInput, NotFound, SessionEnded, TooManyAttempts
 from gateway.i18n import CATALOGUES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS, SECONDS
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, TooManyAttempts
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer, submit
 from tests.support.gateway.channels import PAGE, at, deleted_cookies, session_of, visiting
 from tests.support.gateway.fakes import BASE, CASE, FILE, ITEM, FakeRpc, GatewayClient, answer_jwks, make_gateway_client

@@ -13,9 +13,9 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import OctKey
 
-from contracts.actors import MANDATE, Actor, Mandate
-from contracts.errors import ServiceUnavailable, SessionEnded
 from gateway.auth.tokens import Keys, TokenRefused, Tokens
+from onehall.contracts.actors import MANDATE, Actor, Mandate
+from onehall.contracts.errors import ServiceUnavailable, SessionEnded
 from tests.support.gateway.fakes import BASE, CASE, KEY, OTHER_KEY, FakeRpc, bearer, make_gateway_client, make_token
 
 

@@ -12,10 +12,10 @@ import pytest
 from PIL import Image
 
 from chassis.util import libheif
-from contracts.files import JPEG, MAX_BYTES
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 from gateway.files.images.conversion import convert_to_fit
+from onehall.contracts.files import JPEG, MAX_BYTES
 from tests.support.factories import heic_samples
 from tests.support.gateway import sandbox_tasks
 

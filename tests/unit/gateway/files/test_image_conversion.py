@@ -14,12 +14,12 @@ import pytest
 from PIL import Image, ImageCms
 from pypdf import PdfReader
 
-from contracts.files import DEFAULT_TYPES, MAX_BYTES, PICTURES
 from gateway.files.errors import FileRefused
 from gateway.files.images.conversion import convert_to_fit
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
+from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES, PICTURES
 from tests.support.factories import sample_files
 from tests.support.factories.heic_samples import HEIC
 from tests.support.gateway.fakes import FakeRpc

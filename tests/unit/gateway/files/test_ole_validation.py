@@ -6,10 +6,10 @@ import io
 
 import pytest
 
-from contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MEDIA_TYPES
 from gateway.files.errors import FileRefused
 from gateway.files.ole_validation import require_harmless
 from gateway.files.type_detection import inspect
+from onehall.contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MEDIA_TYPES
 from tests.support.factories.ole_files import doc, ole, xls
 from tests.support.factories.sample_files import TABLE, container, docx
 

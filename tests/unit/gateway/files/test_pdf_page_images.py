@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 from PIL import Image, ImageChops
 
-from contracts.errors import NotFound
 from gateway.files.errors import FileRefused
 from gateway.files.images.pdf_page_images import MAX_WIDTH, page_image, page_numbers
 from gateway.files.pdf.rendering import MAX_HEIGHT, MAX_PIXELS
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
+from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
 from tests.support.factories.sample_files import stream, written_pdf
 from tests.support.gateway.pdf_samples import BLUE, GREEN, ID, RED, pdf

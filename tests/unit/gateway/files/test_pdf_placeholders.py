@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from contracts.files import DEFAULT_TYPES, FAULTS
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
+from onehall.contracts.files import DEFAULT_TYPES, FAULTS
 from tests.support.factories.sample_files import packed_pdf, stream, written_pdf
 from tests.support.gateway.fakes import FakeRpc
 from tests.support.gateway.pictures import ID, NullScanner

@@ -25,14 +25,14 @@ from fastapi import HTTPException
 from pydantic import SecretStr
 from starlette.requests import ClientDisconnect
 
-from contracts.errors import ServiceUnavailable
-from contracts.files import MAX_BYTES
 from gateway.files import s3
 from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.store import BLOCK, FileStore, translate_store_errors
 from gateway.files.type_detection import inspect
 from gateway.files.upload_streaming import part_name, receive
 from gateway.settings import GatewaySettings
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.files import MAX_BYTES
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.fakes.strict_s3 import FOR_BUCKETS
 from tests.support.servers.debian_servers import free_port

@@ -2,9 +2,9 @@
 
 import pytest
 
-from contracts.files import MEDIA_TYPES
 from gateway.files.download import headers_of
 from gateway.files.upload_names import name_of, read_disposition
+from onehall.contracts.files import MEDIA_TYPES
 from services.cases.documents.attachments.domain import MAX_NAME, require_name
 
 NAME = "户口簿（张𬍛）.pdf"

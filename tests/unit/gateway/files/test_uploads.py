@@ -17,9 +17,6 @@ from fastapi import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import StreamingResponse
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, ServiceUnavailable
-from contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
 from gateway.files import download, zip_validation
 from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.images.thumbnails import thumbnail
@@ -31,6 +28,9 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name, receive
 from gateway.files.virus_scanner import Clamd, NoScanner, ScannerUnavailable
 from gateway.problems import Problem, problem_of
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
+from onehall.contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
 from onehall.local.fakes import virus_scanner
 from tests.support.factories import sample_files, videos
 from tests.support.factories.sample_files import MEGABYTE, PDF

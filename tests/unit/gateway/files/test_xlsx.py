@@ -13,9 +13,9 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from contracts.errors import ServiceUnavailable
 from gateway.files import temp_dirs
 from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, long_workbook, workbook
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.checks.workbooks import by_libreoffice, opened
 
 TEXTS = [

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 
 PAGE = {"Origin": "https://forms.office.example", "Sec-Fetch-Site": "cross-site", "Sec-Fetch-Mode": "cors"}

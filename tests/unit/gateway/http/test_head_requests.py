@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from contracts.errors import NotFound
 from gateway.app import ROUTE_INDEX
 from gateway.auth.sessions import KIOSK, WEB
+from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import BASE, FakeRpc, bearer, make_gateway_client, web_session
 from tests.support.gateway.oauth import answer_token, sign_in
 

@@ -11,9 +11,9 @@ import httpx2
 import pytest
 from fastapi import FastAPI
 
-from contracts.errors import ServiceUnavailable
 from gateway.app import create_app
 from gateway.inbound import sms_callbacks
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_settings, page_routes
 
 SECRET = "a-secret-of-this-test-0123"

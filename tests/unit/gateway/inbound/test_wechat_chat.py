@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
+from onehall.contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 

@@ -9,8 +9,13 @@ from urllib.parse import quote
 
 import pytest
 
-from contracts.actors import Mandate
-from contracts.errors import (
+from gateway.i18n import CATALOGUES
+from gateway.input_limits import MAX_COMMENT, MAX_NOTE
+from gateway.pages.forms.fields import value_of
+from gateway.rpc.calls import Call
+from gateway.web.layout import unread_badge
+from onehall.contracts.actors import Mandate
+from onehall.contracts.errors import (
     ActionNotAllowed,
     CaseAlreadyRated,
     InvalidInput,
@@ -20,11 +25,6 @@ from contracts.errors import (
     SessionEnded,
     SignInRefused,
 )
-from gateway.i18n import CATALOGUES
-from gateway.input_limits import MAX_COMMENT, MAX_NOTE
-from gateway.pages.forms.fields import value_of
-from gateway.rpc.calls import Call
-from gateway.web.layout import unread_badge
 from services.cases.rules import validation
 from services.rating import domain
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer, submit

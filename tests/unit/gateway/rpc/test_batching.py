@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ServiceUnavailable
 from gateway.rpc import batching
 from gateway.rpc.batching import RpcBatcher
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceUnavailable
 
 CALLERS = [Actor(f"sub-{number}", "web") for number in range(5)]
 

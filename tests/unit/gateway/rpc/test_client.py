@@ -12,8 +12,6 @@ import pytest
 from pamqp import commands, frame
 
 from chassis.util import request_context
-from contracts.actors import Actor
-from contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnavailable
 from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
 from gateway.rpc import broker as broker_module
 from gateway.rpc.broker import Broker
@@ -21,6 +19,8 @@ from gateway.rpc.broker_probe import BrokerProbe
 from gateway.rpc.calls import result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc_methods import cases
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnavailable
 from tests.support.servers.asyncio_servers import serving
 
 ACTOR = Actor("sub-1", "app", "app", ("officer",), "civil-affairs", ("cases",))
@@ -100,7 +100,7 @@ def test_non_idempotent_call_is_not_retried(name: str, args: tuple[Any, ...]) ->
 
 @pytest.mark.parametrize("error", list(ERROR_OF_PATH.values()), ids=lambda error: error.__name__)
 def test_remote_error_is_raised_with_its_own_type(error: type[Exception]) -> None:
-    path = f"{error.__module__}.{error.__qualname__}"
+    path = f"contracts.errors.{error.__qualname__}"
     with pytest.raises(error) as raised:
         result_of({"result": None, "error": {"exc_path": path, "exc_args": ["a", "b"]}})
     assert raised.value.args == ("a", "b")

@@ -12,9 +12,9 @@ from typing import Any
 import aio_pika
 import pytest
 
-from contracts.broker_accounts import rpc_queue
-from contracts.topology import SERVICES
 from gateway.rpc import broker
+from onehall.contracts.broker_accounts import rpc_queue
+from onehall.contracts.topology import SERVICES
 
 
 class Cluster:

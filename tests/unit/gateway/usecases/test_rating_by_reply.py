@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
+from onehall.contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
 from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 

@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ServiceUnavailable
 from gateway.app import ROUTE_INDEX
 from gateway.web import action_metrics
 from gateway.web.request_middleware import RequestContextMiddleware
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 COUNTED = {

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotFound
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.results import RESULT
 from tests.support.gateway.sessions import MANDATE

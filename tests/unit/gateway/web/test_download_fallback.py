@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 from chassis.util import clock
-from contracts.errors import ActionNotAllowed, SessionEnded
 from gateway.files.upload_streaming import part_name
 from gateway.web.download_fallback import MINUTES
+from onehall.contracts.errors import ActionNotAllowed, SessionEnded
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.results import PRINTED, RESULT
 

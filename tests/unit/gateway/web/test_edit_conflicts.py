@@ -10,7 +10,9 @@ from typing import Any
 import pytest
 from starlette.datastructures import FormData
 
-from contracts.errors import (
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, checksums_of, merge
+from onehall.contracts.errors import (
     ActionNotAllowed,
     BulletinActionNotAllowed,
     BulletinChanged,
@@ -21,8 +23,6 @@ from contracts.errors import (
     NotPermitted,
     TextChanged,
 )
-from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.web.edit_conflicts import CHECKSUMS_FIELD, checksums_of, merge
 from tests.support.gateway.department_messages import FOUND, OF_PARKS, SEEN_BY_OFFICER
 from tests.support.gateway.fakes import FILE, FakeRpc, GatewayClient
 from tests.support.gateway.ratings import FOUND as RECTIFICATION

@@ -9,13 +9,13 @@ from urllib.parse import quote
 import httpx2
 import pytest
 
-from contracts.errors import (
+from gateway.rpc.calls import InternalError
+from onehall.contracts.errors import (
     CaseChanged,
     ServiceUnavailable,
     StepUpRequired,
     TooManyAttempts,
 )
-from gateway.rpc.calls import InternalError
 from tests.support.gateway.applicant_client import KEY, FakeDraft
 from tests.support.gateway.fakes import BASE, FILE, ITEM, NAME, documents_of, make_gateway_client
 from tests.support.gateway.form_recovery import HTML, Browser, Identity, filled_form

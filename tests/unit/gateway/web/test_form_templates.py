@@ -22,7 +22,6 @@ from jinja2.utils import missing
 from jinja2.visitor import NodeTransformer
 from starlette.datastructures import FormData
 
-from contracts.actors import Actor
 from gateway.auth.sessions import Visitor
 from gateway.i18n import CATALOGUES
 from gateway.web import double_submit_guard
@@ -30,6 +29,7 @@ from gateway.web.form_recovery import OPENER, SEEN_AT, typed_in, with_opener
 from gateway.web.form_refill import NOT_TYPED, leftover
 from gateway.web.form_rewriting import with_checksums, with_lengths
 from gateway.web.templates import TEMPLATES
+from onehall.contracts.actors import Actor
 
 SOURCE: Final = "data-source"
 """An attribute that says of each form in which template and line it is."""

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 SAVED = [("en",)]

@@ -203,7 +203,7 @@ def test_a_body_over_the_limit_is_refused_while_it_streams(address: str) -> None
     ],
 )
 def test_cross_site_post_is_rejected_as_csrf(headers: dict[str, str], status: int) -> None:
-    from contracts.errors import SignInRefused
+    from onehall.contracts.errors import SignInRefused
 
     gateway = make_gateway_client(FakeRpc({"identity.sign_in": SignInRefused()}))
     assert gateway.post("/login", data={"username": "a", "password": "b"}, headers=headers).status_code == status

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 IS_LARGE = 'class="govuk-template oh-large"'

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.authentication.sessions.domain import BrowserSession, is_session_live
 from services.identity.broker.connections import CloseReason, reason_to_close
 from services.identity.core.accounts.domain import Account, normalize_username, require_valid_account

@@ -3,8 +3,8 @@ kinds."""
 
 import pytest
 
-from contracts import identity_documents as documents
-from contracts.id_numbers import with_check_digit
+from onehall.contracts import identity_documents as documents
+from onehall.contracts.id_numbers import with_check_digit
 
 SPELLINGS = {
     ("home_return_permit", "H03481726"): [

@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from services.identity.core.password_rules import require_acceptable
 
 OWN = ("li.lei", "李雷", "lilei1990@mail.example", "13812345678", "110101199003074477")

@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.id_numbers import birth_date, with_check_digit
+from onehall.contracts.id_numbers import birth_date, with_check_digit
 from services.identity.core.encryption import DecryptionError
 from services.identity.core.identifiers.domain import (
     EMAIL,

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import httpx2
 import pytest
 
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.id_numbers import with_check_digit
 from onehall.local.fakes.population_registry import CLIENT_ID, TOKEN_SECONDS, Register, demo_names, make_server
 from services.identity.people.persons.registry_client import Outcome, Registry, open_registry
 

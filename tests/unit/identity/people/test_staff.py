@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.identity.core.accounts.roles import Post, require_auditor, require_operator, staff_errors
 from services.identity.core.audit_log.domain import FIRST, DataAccess, Entry
 

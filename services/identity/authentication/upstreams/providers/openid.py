@@ -15,7 +15,7 @@ from urllib.parse import quote, urlencode
 import httpx2
 from pydantic import Field, SecretStr
 
-from contracts import identity_documents
+from onehall.contracts import identity_documents
 from services.identity.authentication.upstreams.base import (
     CHECKED_ADDRESSES,
     CodeRefused,

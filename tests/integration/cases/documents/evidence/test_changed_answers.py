@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.domain.working_days import end_of
 from cli.doctor import manual_repairs
-from contracts.errors import ActionNotAllowed, InvalidInput
-from contracts.events import CaseDelivered
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.events import CaseDelivered
 from services.cases.core import store as cases
 from services.cases.core.handling import notes
 from services.cases.core.locking_and_history import add_history_entry, lock

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import personal_data_export
 from services.cases.documents.evidence import queries
 from services.cases.documents.registries.adapter import Answer, Result

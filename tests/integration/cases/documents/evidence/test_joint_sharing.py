@@ -9,9 +9,9 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Mandate
-from contracts.errors import NotFound
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.actors import Mandate
+from onehall.contracts.errors import NotFound
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.joint_parts import store as joint_cases
 from services.cases.documents.evidence import consent, fetchable_documents, queries, store

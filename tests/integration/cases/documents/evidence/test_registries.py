@@ -13,8 +13,8 @@ from sqlalchemy import text, update
 
 from chassis.crypto.encryption import DataCipher
 from chassis.webhooks.retry_policy import MAX_FAILURES, CircuitBreaker
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
+from onehall.contracts.id_numbers import with_check_digit
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
 from onehall.local.fakes.population_registry import Register
 from services.cases.casework import case_actions

@@ -11,9 +11,9 @@ from sqlalchemy import text
 
 from chassis.domain import deadline_recalculation
 from chassis.domain.calendars import UniformCalendars
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import queries, store

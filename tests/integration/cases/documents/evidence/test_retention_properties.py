@@ -8,7 +8,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.documents.evidence import domain, store
 from tests.support.cases.evidence import FIELDS, HANDLER, NOW, Hall
 from tests.support.factories.encryption_keys import CIPHERS

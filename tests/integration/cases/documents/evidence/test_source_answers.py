@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta, timezone
 import pytest
 from sqlalchemy import text
 
-from contracts.envelope import Envelope
-from contracts.events import EvidenceAnswered
-from departments.answers import sealed
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import EvidenceAnswered
+from onehall.departments.answers import sealed
 from services.cases.documents.evidence import bus_answers, metrics
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
 from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, NOW, Hall

@@ -13,7 +13,7 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, add_days, day_of
-from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound, NotPermitted
 from services.cases.documents.evidence import applicant_decisions, domain
 from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.attachments import store as files

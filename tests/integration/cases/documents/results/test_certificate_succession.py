@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from cli.doctor import manual_repairs
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.progress import queries as progress
 from services.cases.documents.results import account_merge, queries
 from services.cases.documents.results import commands as results

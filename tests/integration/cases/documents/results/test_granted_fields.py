@@ -11,9 +11,9 @@ import pytest
 from sqlalchemy import text
 
 from cli.doctor import wrongly_issued_results
-from contracts.actors import WORK_SCOPE, Actor
-from contracts.errors import InvalidInput
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.id_numbers import with_check_digit
 from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.encryption import ciphers_of

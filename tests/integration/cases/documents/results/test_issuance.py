@@ -11,8 +11,8 @@ import pytest
 from sqlalchemy import Engine, event, text
 
 from chassis.util import request_context
-from contracts.actors import Actor, Mandate
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress import rateable_encounters
 from services.cases.documents.results import commands as result_commands

@@ -14,7 +14,6 @@ from pypdf import PdfReader
 from sqlalchemy import text
 
 from chassis.observability import dependency_health
-from contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_with
 from gateway.official_seals import http_service, worker
@@ -22,6 +21,7 @@ from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
+from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
 from onehall.local.fakes import certificate_authority, pdf_signing, seal_service
 from services.cases.casework import case_actions
 from services.cases.core.second_officer.domain import UNDO_WINDOW

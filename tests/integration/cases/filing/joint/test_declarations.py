@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import IdempotencyKeyReused, InvalidInput
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped

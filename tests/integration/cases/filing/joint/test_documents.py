@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor, Mandate
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases.casework import joint_case_file
 from services.cases.core import store as case_store
 from services.cases.core.locking_and_history import lock

@@ -15,8 +15,15 @@ from hypothesis import strategies as st
 from sqlalchemy import Engine, event, text
 
 from chassis.crypto.encryption import DataCipher
-from contracts.actors import Actor, Mandate
-from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, ItemIsJoint, NotFound, NotPermitted
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import (
+    ActionNotAllowed,
+    IdempotencyKeyReused,
+    InvalidInput,
+    ItemIsJoint,
+    NotFound,
+    NotPermitted,
+)
 from services.cases import personal_data_export
 from services.cases.casework import case_file, joint_case_file
 from services.cases.core import encryption

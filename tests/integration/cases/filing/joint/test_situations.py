@@ -4,8 +4,8 @@ import uuid
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_form.documents import own_code
 from services.cases.core import store as case_store

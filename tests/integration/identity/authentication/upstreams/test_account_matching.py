@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM
-from contracts.errors import InvalidInput
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import InvalidInput
 from services.identity.authentication.upstreams import store
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store

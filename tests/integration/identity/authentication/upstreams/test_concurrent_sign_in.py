@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import SessionEnded, SignInRefused
+from onehall.contracts.errors import SessionEnded, SignInRefused
 from services.identity.authentication.upstreams import store
 from services.identity.core.identifiers import store as persons
 from services.identity.people.persons import counter_registration

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, NotFound, SessionEnded
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded
 from services.identity.authentication.auth_factors import sign_in_methods
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.upstreams import commands, login_buttons, store

@@ -16,8 +16,8 @@ import pytest
 from chassis.observability import dependency_health
 from chassis.runtime.rpc_over_http import PATH
 from chassis.util import clock, request_context
-from contracts.actors import Actor
-from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.identity.authentication.upstreams import commands, http_client, request_handler, trial_sign_in
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.rate_limits.domain import SIGN_IN_IP

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pyotp
 import pytest
 
-from contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld
+from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.auth_factors.reauthentication import require_fresh_owner

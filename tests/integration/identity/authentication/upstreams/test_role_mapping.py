@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from onehall.local.fakes.external_logins import Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity.authentication.upstreams import store

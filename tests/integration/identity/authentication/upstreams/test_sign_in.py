@@ -11,8 +11,8 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld
+from onehall.contracts.id_numbers import with_check_digit
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.upstreams import commands, store

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import select, text
 
 from cli.doctor import external_logins
-from contracts.actors import SYSTEM
+from onehall.contracts.actors import SYSTEM
 from services.identity.core.accounts.roles import Post
 from services.identity.notices import staff_refresh_token_check
 from services.identity.people.staff import commands as staff

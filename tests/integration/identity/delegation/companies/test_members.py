@@ -7,8 +7,9 @@ import pytest
 from sqlalchemy import event, text
 from sqlalchemy.exc import IntegrityError
 
-from contracts.actors import MANDATE, Actor, Mandate
-from contracts.errors import (
+from gateway.rpc.calls import fields_of
+from onehall.contracts.actors import MANDATE, Actor, Mandate
+from onehall.contracts.errors import (
     ActionNotAllowed,
     InvalidInput,
     NotFound,
@@ -17,7 +18,6 @@ from contracts.errors import (
     StepUpRequired,
     TooManyAttempts,
 )
-from gateway.rpc.calls import fields_of
 from services.identity.core.store import set_name
 from services.identity.delegation.companies import members, postal_address, queries
 from services.identity.delegation.companies.domain import TOKEN_TYPE

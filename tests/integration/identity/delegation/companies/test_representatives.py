@@ -8,8 +8,8 @@ from sqlalchemy import text
 
 from chassis.db import feature_gates
 from chassis.domain.working_days import day_of, end_of
-from contracts.actors import SYSTEM
-from contracts.errors import (
+from onehall.contracts.actors import SYSTEM
+from onehall.contracts.errors import (
     ActionNotAllowed,
     InvalidInput,
     NotPermitted,
@@ -17,7 +17,7 @@ from contracts.errors import (
     StepUpRequired,
     TooManyAttempts,
 )
-from contracts.release import VERSION
+from onehall.contracts.release import VERSION
 from onehall.local.fakes import population_registry as fake
 from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from services.identity.delegation.companies import members

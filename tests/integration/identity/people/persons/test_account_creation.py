@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select, text
 
-from contracts.actors import Actor
-from contracts.errors import (
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,

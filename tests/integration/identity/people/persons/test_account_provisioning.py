@@ -7,7 +7,7 @@ import secrets
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import PARTNER, TAKE_OVER
 from services.identity.core.identifiers import store

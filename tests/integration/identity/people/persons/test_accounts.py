@@ -10,8 +10,8 @@ import pytest
 from argon2 import PasswordHasher
 from sqlalchemy import select, text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted, SessionEnded, SignInRefused, UsernameTaken
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, SessionEnded, SignInRefused, UsernameTaken
 from services.identity import commands, demo
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions import store as sessions_store

@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity.authentication.counter_presence.commands import prove_by_id_number
 from services.identity.authentication.counter_presence.identity_checks import checks_of
 from services.identity.core import store as identity_store

@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import EMAIL, Particulars
 from services.identity.core.identifiers.tables import identifiers

@@ -9,8 +9,8 @@ from datetime import timedelta
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotFound
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.identity.authentication.counter_presence.commands import prove_by_id_number
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.security_notices.queries import get_security_notices
 from services.identity.core import store

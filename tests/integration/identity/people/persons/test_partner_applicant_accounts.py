@@ -7,8 +7,8 @@ import secrets
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import FILE_SCOPE, Actor
-from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import FILE_SCOPE, Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.core.audit_log.queries import list_entries
 from services.identity.core.rate_limits.domain import PARTNER_PERSON
 from services.identity.people.person_search.commands import find_applicants

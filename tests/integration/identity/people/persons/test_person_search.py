@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.rate_limits.domain import PERSON_SEARCH

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from sqlalchemy import select
 
-from contracts.actors import Actor
-from contracts.errors import NotPermitted
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotPermitted
 from services.identity.core import tables
 from services.identity.people.persons.text_size_preference import choose_text_size
 from tests.support.identity.citizens import Citizen

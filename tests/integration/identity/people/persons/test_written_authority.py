@@ -5,8 +5,8 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted, SessionEnded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, SessionEnded
 from services.identity.authentication.counter_presence.store import is_served
 from services.identity.core.audit_log.queries import list_entries
 from services.identity.delegation.postal_addresses.domain import require_owner_or_clerk

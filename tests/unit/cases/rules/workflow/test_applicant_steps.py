@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, VersionNeeded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, VersionNeeded
 from services.cases.rules.workflow import actions
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case

@@ -14,7 +14,7 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
-from contracts.actors import Actor
+from onehall.contracts.actors import Actor
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow import actions, automatic_changes, deadlines
 from services.cases.rules.workflow.action_context import Details, Missing

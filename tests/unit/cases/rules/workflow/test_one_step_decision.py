@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import ServiceError
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ServiceError
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow import actions
 from services.cases.rules.workflow.one_step_decision_path import DECISIONS, actions_to

@@ -17,8 +17,8 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
-from contracts.actors import Actor
-from contracts.errors import CaseChanged, ServiceError, VersionNeeded
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import CaseChanged, ServiceError, VersionNeeded
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow import actions, automatic_changes
 from services.cases.rules.workflow.action_context import Details, Missing, Paper

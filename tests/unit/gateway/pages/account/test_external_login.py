@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from contracts.errors import SessionEnded, SignInRefused
+from onehall.contracts.errors import SessionEnded, SignInRefused
 from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, SESSION, STATE, opened
 from tests.support.gateway.fakes import BASE, FakeRpc, web_session
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, NotFound
 from gateway.pages.account import notification_preferences
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.preferences import topics
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session

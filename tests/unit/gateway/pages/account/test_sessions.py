@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import SessionEnded
 from gateway.http.user_agent import name_of
+from onehall.contracts.errors import SessionEnded
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 THIS = {

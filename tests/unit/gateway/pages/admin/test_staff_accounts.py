@@ -10,7 +10,10 @@ from io import BytesIO
 import pytest
 from pypdf import PdfReader
 
-from contracts.errors import (
+from gateway import city
+from gateway.i18n import CATALOGUES
+from gateway.pages.account.access_log import describe_change
+from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,
@@ -19,9 +22,6 @@ from contracts.errors import (
     TooManyAttempts,
     UsernameTaken,
 )
-from gateway import city
-from gateway.i18n import CATALOGUES
-from gateway.pages.account.access_log import describe_change
 from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client
 from tests.support.gateway.staff_admin import AT, CHAIN, ID, MEMBER, OVERVIEW, PAGE, POSTED, at

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from contracts.actors import OWN_CLIENTS
 from gateway.auth.channels import APP_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL
 from gateway.i18n import LANGUAGES
 from gateway.web.templates import STATIC
+from onehall.contracts.actors import OWN_CLIENTS
 from tests.support.gateway.applicant_client import FakeDraft, submit
 from tests.support.gateway.channels import EMPTY, PAGE, at, deleted_cookies, session_of
 from tests.support.gateway.fakes import BASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token

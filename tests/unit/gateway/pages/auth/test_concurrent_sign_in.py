@@ -10,8 +10,8 @@ from urllib.parse import parse_qs, quote, urlsplit
 
 import pytest
 
-from contracts.errors import SessionEnded
 from gateway.pages.auth.oauth_client_flow import challenge_of
+from onehall.contracts.errors import SessionEnded
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, answer_jwks, make_gateway_client
 
 PAGES = [

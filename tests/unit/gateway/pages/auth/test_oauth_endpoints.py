@@ -8,11 +8,11 @@ from urllib.parse import parse_qs, quote
 
 import pytest
 
-from contracts.errors import SessionEnded, SignInRefused, TooManyAttempts
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth.oauth_client_flow import challenge_of
 from gateway.web.redirects import local_path
 from gateway.web.templates import static_url
+from onehall.contracts.errors import SessionEnded, SignInRefused, TooManyAttempts
 from services.identity.oauth.claims import CLAIMS
 from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client, web_session
 from tests.support.gateway.oauth import answer_token, sign_in

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, SignInRefused, TooManyAttempts
+from onehall.contracts.errors import InvalidInput, SignInRefused, TooManyAttempts
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client
 
 FORM = {"origin": BASE, "accept": "text/html"}

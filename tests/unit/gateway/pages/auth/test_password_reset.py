@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, NotFound, SignInTooOld, TooManyAttempts
+from onehall.contracts.errors import InvalidInput, NotFound, SignInTooOld, TooManyAttempts
 from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 FORM = {"origin": BASE, "accept": "text/html"}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.actors import STAFF_ROLES
 from gateway.i18n import CATALOGUES
 from gateway.pages.auth.scope_descriptions import describe_scopes
+from onehall.contracts.actors import STAFF_ROLES
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 CONSENT = {

@@ -8,8 +8,8 @@ from html import unescape
 
 import pytest
 
-from contracts.errors import NotFound, NotPermitted
 from gateway.rpc.calls import InternalError
+from onehall.contracts.errors import NotFound, NotPermitted
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
 from tests.support.gateway.sessions import MANDATE, acting_for, signed_in
 

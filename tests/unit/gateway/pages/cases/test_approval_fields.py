@@ -5,8 +5,8 @@ from __future__ import annotations
 
 import re
 
-from contracts.errors import Fault, InvalidInput
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import CASE, FILE, ITEM
 from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
 from tests.support.gateway.sessions import signed_in

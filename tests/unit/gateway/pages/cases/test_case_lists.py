@@ -8,11 +8,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from contracts.actors import Actor
-from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.exports import cases_csv as rows
 from gateway.exports.csv_rows import FORMULA
 from gateway.i18n import CATALOGUES
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.checks.workbooks import opened
 from tests.support.gateway.fakes import CASE, NAME, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import EMPTY, signed_in

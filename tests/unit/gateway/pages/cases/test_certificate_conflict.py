@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import Fault, InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.next_step import Shown, next_step
+from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import CASE, FILE, ITEM
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotFiledHere
 from gateway.pages.cases.case_lists import groups_of
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFiledHere
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.fakes import ACCOUNT, CASE, ITEM, NAME, documents_of

@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 from aiormq.exceptions import ChannelAccessRefused
 
-from contracts.errors import NotFound, NotPermitted, SessionEnded
 from gateway.live_updates import broker_listener, streams
 from gateway.live_updates.listeners import MAX_PER_SESSION, Listener, Listeners, TooManyListeners
 from gateway.live_updates.streams import HEARTBEAT, SESSION_ENDED, event_stream
 from gateway.pages.cases import live_updates
 from gateway.rpc.calls import ConnectionLost
+from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import FILE
 from tests.support.gateway.sessions import EMPTY, signed_in

@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from contracts.errors import NotFound, TooManyAttempts
 from gateway import metrics
 from gateway.web.templates import static_url
+from onehall.contracts.errors import NotFound, TooManyAttempts
 from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.refusal_confirmation import REASONED
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from tests.support.gateway.fakes import (
     CASE,
     FILE,

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from contracts.errors import Fault, InvalidInput, TooManyAttempts
+from onehall.contracts.errors import Fault, InvalidInput, TooManyAttempts
 from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_admin import POSTED

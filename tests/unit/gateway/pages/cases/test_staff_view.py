@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases import move_or_delete_file
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
 from tests.support.gateway.fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
 

@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.casework.appointments import KINDS
+from onehall.contracts.errors import InvalidInput
 from services.cases.rules.workflow.states import APPOINTMENTS
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, FakeRpc, GatewayClient, make_gateway_client, web_session
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from tests.support.gateway.fakes import CASE, FILE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 translate = CATALOGUES["en"]

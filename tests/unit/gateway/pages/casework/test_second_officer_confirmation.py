@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
 from gateway.i18n import CATALOGUES, LANGUAGES
+from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
 from tests.support.gateway.fakes import (
     CASE,
     FILE,

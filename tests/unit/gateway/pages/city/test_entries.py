@@ -10,8 +10,8 @@ from typing import Any
 import httpx2
 import pytest
 
-from contracts.city import KINDS, empty_directory
-from contracts.errors import NotPermitted
+from onehall.contracts.city import KINDS, empty_directory
+from onehall.contracts.errors import NotPermitted
 from services.cases.city import directory_diff, directory_validation
 from tests.support.gateway.fakes import BASE
 from tests.support.gateway.sessions import signed_in

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from contracts.errors import Fault, InvalidInput, NotFound, ServiceUnavailable, UsernameTaken
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, ServiceUnavailable, UsernameTaken
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.staff_admin import AT, PAGE, POSTED, at

@@ -16,13 +16,13 @@ from PIL import Image, ImageDraw
 from pypdf import PdfReader
 
 from chassis.domain import site_colour
-from contracts.city import Site
-from contracts.errors import NotPermitted
 from gateway.branding import logo_rendering
 from gateway.branding.authenticator_labels import named_passkey_options, named_totp_offer
 from gateway.branding.colours import replacements
 from gateway.i18n import CATALOGUES
 from gateway.web.templates import STATIC
+from onehall.contracts.city import Site
+from onehall.contracts.errors import NotPermitted
 from services.cases.city import site_settings_validation
 from tests.support.gateway.city import make_city, named, set_city
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client

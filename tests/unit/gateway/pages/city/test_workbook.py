@@ -7,9 +7,9 @@ import zipfile
 
 import pytest
 
-from contracts.city import empty_directory
-from contracts.errors import ServiceUnavailable
 from gateway.i18n import CATALOGUES
+from onehall.contracts.city import empty_directory
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.factories.city_workbooks import SHEETS, workbook
 from tests.support.gateway.staff_admin import PAGE, POSTED, at
 

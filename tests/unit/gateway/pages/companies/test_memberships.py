@@ -2,8 +2,8 @@
 
 import pytest
 
-from contracts.actors import MANDATE
-from contracts.errors import NotFound, NotPermitted
+from onehall.contracts.actors import MANDATE
+from onehall.contracts.errors import NotFound, NotPermitted
 from tests.support.gateway.fakes import make_token
 from tests.support.gateway.sessions import acting, acting_for, signed_in, web_session
 

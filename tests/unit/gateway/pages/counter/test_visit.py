@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import (
+from gateway.pages.counter.card_reader import number_in
+from onehall.contracts.errors import (
     ActionNotAllowed,
     Fault,
     InvalidInput,
@@ -17,8 +18,7 @@ from contracts.errors import (
     SessionEnded,
     TooManyAttempts,
 )
-from contracts.identity_documents import recognized
-from gateway.pages.counter.card_reader import number_in
+from onehall.contracts.identity_documents import recognized
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
 from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, documents_of, make_token

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput
 from tests.support.gateway.fakes import CASE, ITEM
 from tests.support.gateway.sessions import signed_in
 

@@ -11,12 +11,12 @@ import pytest
 from pypdf import PdfReader, Transformation
 from pypdf.generic import ContentStream
 
-from contracts.errors import InvalidInput, NotFound, NotPermitted
 from gateway.certificates import pdf
 from gateway.i18n import CATALOGUES
 from gateway.letters import postal_addresses, template_context
 from gateway.pages.account import notification_preferences
 from gateway.pages.department import letters as pages
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify.letters import domain
 from services.notify.preferences import topics
 from tests.support.gateway.channels import at, session_of

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.checks import workbooks
 from tests.support.gateway.fakes import NAME, FakeRpc, GatewayClient
 from tests.support.gateway.sessions import signed_in

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from openpyxl import load_workbook
 
-from contracts.errors import Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.statistics import COUNTS, STATISTICS, TIMES

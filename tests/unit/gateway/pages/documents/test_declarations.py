@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting

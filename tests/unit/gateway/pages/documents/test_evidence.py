@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from markupsafe import escape
 
-from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.documents.evidence import domain
 from services.cases.documents.evidence.unusable_consents import REASONS
 from tests.support.gateway.applicant_client import KEY, FakeDraft, submit

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotFound, SessionEnded
 from gateway.web.phone_upload_tokens import UploadTicket
+from onehall.contracts.errors import NotFound, SessionEnded
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, documents_of
 

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotFound
 from gateway.files import sandbox_runner
 from gateway.files.images.preview_cache import TTL_SECONDS, PreviewCache
 from gateway.files.upload_streaming import part_name
+from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.pdf_samples import GREEN, ID, RED, pdf

@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.errors import NotFound
+from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import ITEM
 from tests.support.gateway.sessions import signed_in
 

@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import Fault, InvalidInput, NotPermitted, TooManyAttempts
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback import message_form
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, TooManyAttempts
 from services.rating.feedback_tickets.domain import MAX_TEXT
 from services.rating.messages import domain
 from tests.support.gateway.department_messages import FOUND, MESSAGE, OF_PARKS, OFFICERS, SEEN_BY_OFFICER, THREAD

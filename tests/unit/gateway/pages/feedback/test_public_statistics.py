@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import Fault
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import Fault
 from tests.support.checks.workbooks import opened
 from tests.support.gateway.fakes import NAME, FakeRpc, make_gateway_client
 

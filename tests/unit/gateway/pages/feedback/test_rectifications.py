@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.input_limits import MAX_TEXT
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.rating.feedback_tickets import domain
 from tests.support.gateway.fakes import ITEM, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.ratings import FOUND, ROW

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotPermitted, ServiceUnavailable
 from gateway.pages.feedback import xlsx_exports
+from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from tests.support.checks import workbooks
 from tests.support.gateway.department_messages import MESSAGE
 from tests.support.gateway.fakes import ITEM

@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import (
+from gateway.pages.filing.draft_context import MAX_DOCUMENTS_ON_LAST_PAGE
+from onehall.contracts.errors import (
     DraftChanged,
     InvalidInput,
     ItemNotOnline,
@@ -14,8 +15,7 @@ from contracts.errors import (
     NotFound,
     TooManyDrafts,
 )
-from contracts.files import MAX_BYTES
-from gateway.pages.filing.draft_context import MAX_DOCUMENTS_ON_LAST_PAGE
+from onehall.contracts.files import MAX_BYTES
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, answer, submit
 from tests.support.gateway.fakes import (

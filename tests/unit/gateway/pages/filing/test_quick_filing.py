@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotFound
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import quick_filing
+from onehall.contracts.errors import NotFound
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.fakes import ID_NUMBER, NAME

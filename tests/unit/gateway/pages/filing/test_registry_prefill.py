@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.pages.filing.registry_prefill import MAX_POLLS
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from tests.support.gateway.applicant_client import KEY, FakeDraft
 from tests.support.gateway.fakes import ID_NUMBER, NAME
 from tests.support.gateway.sessions import signed_in

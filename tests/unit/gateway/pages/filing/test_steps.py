@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import draft_context
+from onehall.contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled, answer, submit
 from tests.support.gateway.channels import at, session_of, visiting

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput
-from contracts.questions import conditional_documents
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import conditional_documents
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule
 from tests.support.cases.company_item import company_answers, company_item
 from tests.support.gateway import counter, kiosk

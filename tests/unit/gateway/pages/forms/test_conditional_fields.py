@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput
-from contracts.questions import Condition
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import static_url
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Condition
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules import answer_validation, validation
 from tests.support.gateway.applicant_client import KEY, FakeDraft, answer

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from chassis.util import clock
-from contracts.errors import InvalidInput, NotFound
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.rules import validation

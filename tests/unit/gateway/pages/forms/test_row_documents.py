@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from contracts.questions import conditional_documents
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases import staff_view
 from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.pages.forms.schema_form import FilledForm
+from onehall.contracts.questions import conditional_documents
 from services.cases.documents.attachments.domain import quota_errors
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item
 from tests.support.gateway.fakes import FILE

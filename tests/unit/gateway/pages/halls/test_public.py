@@ -11,7 +11,7 @@ import pytest
 from chassis.domain import calendars
 from chassis.domain.opening_hours import parse
 from chassis.util import clock
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import listing
 from services.cases.catalogue.in_memory import Catalogue, Filter
 from tests.support.gateway.city import named, set_city

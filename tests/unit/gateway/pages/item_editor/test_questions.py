@@ -2,12 +2,12 @@
 
 import pytest
 
-from contracts.questions.company import COMPANY_ANSWERS
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import paste_parser
 from gateway.pages.item_editor.conditions import OPERATIONS
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
+from onehall.contracts.questions.company import COMPANY_ANSWERS
 from services.cases.catalogue.applicant_facts import OF_COMPANY
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.question_compiler import defaults

@@ -2,9 +2,9 @@
 
 import pytest
 
-from contracts.errors import InvalidInput, ServiceUnavailable
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor.router_factory import url_of_field
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 from tests.support.gateway.item_editor import Drafts
 
 t = CATALOGUES["zh-Hans"]

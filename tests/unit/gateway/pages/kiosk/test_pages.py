@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.pages.kiosk.start import CHOICES
+from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, GatewayClient
 from tests.support.gateway.kiosk import NUMBER, OWN, PAGE, signed_in

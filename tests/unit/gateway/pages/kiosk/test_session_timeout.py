@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import NotFound, ServiceUnavailable, SessionEnded
 from gateway.app import create_app
 from gateway.auth.tokens import InsufficientScope, TokenRefused
 from gateway.problems import PROBLEM_OF_ERROR
 from gateway.rpc.calls import InternalError
 from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS
 from gateway.web.kiosk_idle_timeout import SECONDS
+from onehall.contracts.errors import NotFound, ServiceUnavailable, SessionEnded
 from tests.support.gateway.channels import at, deleted_cookies, session_of
 from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_settings, page_routes
 

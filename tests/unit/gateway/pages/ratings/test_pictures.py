@@ -7,9 +7,9 @@ import re
 import pytest
 from PIL import Image
 
-from contracts.errors import NotFound, TooManyAttempts
-from contracts.files import MAX_BYTES
 from gateway.files.upload_checks import Checker
+from onehall.contracts.errors import NotFound, TooManyAttempts
+from onehall.contracts.files import MAX_BYTES
 from tests.support.gateway.department_messages import FOUND, THREAD
 from tests.support.gateway.fakes import SHOWN, UNRATED, FakeRpc, bearer, listed, make_gateway_client, web_session
 from tests.support.gateway.pictures import taken

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
 from gateway.pages.ratings.rate_by_code import url_of
 from gateway.web.templates import static_url
+from onehall.contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
 from tests.support.gateway.fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_gateway_client
 from tests.support.gateway.ratings import CODE, CODE_FORM, FORM, GIVEN
 from tests.support.gateway.sessions import signed_in

@@ -12,11 +12,11 @@ from typing import Any
 import pytest
 from pypdf import PdfReader
 
-from contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
 from gateway.certificates import pdf, template_context
 from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import InternalError
+from onehall.contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
 from tests.support.factories.sample_files import damaged_photo
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client

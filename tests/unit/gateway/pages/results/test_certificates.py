@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from gateway.i18n import CATALOGUES
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.fakes import NAME, FakeRpc, make_gateway_client

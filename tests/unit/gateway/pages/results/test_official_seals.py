@@ -12,13 +12,13 @@ import pypdfium2
 import pytest
 import typst
 
-from contracts.actors import Actor
-from contracts.errors import UNSEALED, ActionNotAllowed, NotFound
 from gateway.certificates import download, pdf
 from gateway.files.upload_streaming import part_with
 from gateway.i18n import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import Place
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import UNSEALED, ActionNotAllowed, NotFound
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
 from tests.support.gateway.kiosk import signed_in as signed_in_at_kiosk

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_case import PAGE, staff, with_worklist
 

@@ -13,7 +13,7 @@ import httpx2
 import pytest
 from pydantic import SecretStr
 
-from contracts.id_numbers import with_check_digit
+from onehall.contracts.id_numbers import with_check_digit
 from onehall.local.fakes import zheliban
 from onehall.local.fakes.external_logins import Request, Response
 from services.identity import demo_external_logins as demo

@@ -1,0 +1,51 @@
+"""Events about changes of service items, the things that people can apply for."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from onehall.contracts.events.base import Event, ItemEvent
+
+
+@dataclass(frozen=True, slots=True)
+class ItemChanged(ItemEvent):
+    """A newer version of a service item was published. `changes` names what differs from the version before.
+
+    The event's sequence is the item's version. Versions without a change that people are notified of have no event. So
+    the sequence has gaps, and an event is handled without waiting for earlier ones.
+    """
+
+    type = "item.changed"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    item: str
+    department: str
+    region: str
+    kind: str
+    changes: str
+
+    @property
+    def subject(self) -> str:
+        return self.item
+
+
+@dataclass(frozen=True, slots=True)
+class ItemReviewEnded(Event):
+    """Tells `account` what has become of a change to a service item that they have written or approved. `outcome` is
+    `published`, `returned` or `failed`."""
+
+    type = "work.item-review-ended"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    item: str
+    outcome: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

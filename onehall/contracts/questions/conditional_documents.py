@@ -1,0 +1,64 @@
+"""Resolves documents that depend on answers: those of a situation (情形), and those of each row.
+
+The result is a description with ordinary documents, so that uploads, declarations and pages need not know conditions.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any, Final
+
+from onehall.contracts.questions.form import ApplicableDocument, Document, Form
+
+QUESTION: Final = "situation"
+TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "Your situation"}
+
+
+def has_conditions(item: Mapping[str, Any]) -> bool:
+    return any(not each.keys().isdisjoint(("only_if", "only_within", "for_each")) for each in item.get("documents", ()))
+
+
+def form_of(item: Mapping[str, Any]) -> Form:
+    """Return the form of an item. A guide that is not open has none, but its `situations` make one question."""
+    if "form" in item or "situations" not in item:
+        return Form.of(item)
+    labels = {each["code"]: each["name"] for each in item["situations"]}
+    return Form.of(
+        {**item, "form": {"properties": {QUESTION: {"enum": list(labels), "x-labels": labels, "x-title": TITLE}}}}
+    )
+
+
+def resolve(item: dict[str, Any], answers: Mapping[str, Any], also: Collection[str] = ()) -> dict[str, Any]:
+    """Return the item with the documents that these answers ask for. Those in `also` follow as optional ones.
+
+    The rest are in `other_documents`, because staff may request them. `document_rules` are the unresolved ones.
+    """
+    if not has_conditions(item):
+        return item
+    form = Form.of(item)
+    applicable = {each.code: each.described for each in form.documents_for(answers)}
+    others = [
+        each.described | {"required": False, "may_be_declared": False}
+        for document in form.documents
+        for each in _instances(document, form, answers)
+        if each.code not in applicable
+    ]
+    return item | {
+        "documents": [*applicable.values(), *(each for each in others if each["code"] in also)],
+        "other_documents": [each for each in others if each["code"] not in also],
+        "document_rules": item["documents"],
+    }
+
+
+def unresolved(item: dict[str, Any]) -> dict[str, Any]:
+    return item | {"documents": item["document_rules"]} if "document_rules" in item else item
+
+
+def all_documents(resolved: Mapping[str, Any]) -> list[dict[str, Any]]:
+    return [*resolved.get("documents", ()), *resolved.get("other_documents", ())]
+
+
+def _instances(document: Document, form: Form, answers: Mapping[str, Any]) -> list[ApplicableDocument]:
+    if document.for_each:
+        return [ApplicableDocument(document, row) for row in form.rows(document.for_each, answers)]
+    return [ApplicableDocument(document, None)]

@@ -1,0 +1,80 @@
+"""Conditions on answers. `gateway/static/conditions.js` does the same in browsers, and has the same test cases."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Final, Protocol
+
+from onehall.contracts.questions.decimals import number_of
+
+_DAY: Final = re.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:T[0-9]{2}:[0-9]{2})?")
+
+
+class Answers(Protocol):
+    def get(self, name: str, /) -> Any: ...
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """All of its parts must hold. An empty condition is always met, and is falsy."""
+
+    one_of: Mapping[str, Sequence[Any]] = field(default_factory=dict)
+    """The values of which a question must have one. Of several choices, any one is enough."""
+    within: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The bounds `from` and `to` of a number or a day. Both are inclusive."""
+
+    @classmethod
+    def of_field(cls, schema: Mapping[str, Any]) -> Condition:
+        return cls(schema.get("x-show-if", {}), schema.get("x-show-within", {}))
+
+    def __bool__(self) -> bool:
+        return bool(self.one_of or self.within)
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        return (*self.one_of, *self.within)
+
+    def is_met(self, answers: Answers) -> bool:
+        return all(_is_one_of(answers.get(name), values) for name, values in self.one_of.items()) and all(
+            _is_within(answers.get(name), bounds) for name, bounds in self.within.items()
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Requirement:
+    """An `if` of JSON Schema under which a question is required. Only `const`, `enum` and `required` are read, since
+    people can follow those. `cases` validates with the whole schema."""
+
+    condition: Condition
+    answered: Sequence[str]
+    """The questions that must have an answer. Any other question of the condition also meets it by having none."""
+    is_else: bool
+
+    @classmethod
+    def of(cls, schema: Mapping[str, Any], *, is_else: bool) -> Requirement:
+        fields = {name: each for name, each in schema.get("properties", {}).items() if isinstance(each, dict)}
+        tests = {name: each.get("contains", each) for name, each in fields.items()}
+        one_of = {name: each.get("enum", [each.get("const")]) for name, each in tests.items()}
+        return cls(Condition(one_of), schema.get("required", ()), is_else)
+
+    def applies(self, answers: Answers) -> bool:
+        given = {name: values for name, values in self.condition.one_of.items() if answers.get(name) is not None}
+        is_met = all(answers.get(name) is not None for name in self.answered) and Condition(given).is_met(answers)
+        return is_met != self.is_else
+
+
+def _is_one_of(answer: object, values: Sequence[Any]) -> bool:
+    chosen = answer if isinstance(answer, list) else [answer]
+    # types are compared, because in JSON `true` is not 1
+    return any(type(each) is type(value) and each == value for each in chosen for value in values)
+
+
+def _is_within(answer: object, bounds: Mapping[str, str]) -> bool:
+    ordered = (bounds.get("from", answer), answer, bounds.get("to", answer))
+    numbers = [number for each in ordered if (number := number_of(each)) is not None]
+    if len(numbers) == len(ordered):
+        return numbers == sorted(numbers)
+    days = [day[1] for each in ordered if (day := _DAY.fullmatch(str(each)))]
+    return len(days) == len(ordered) and days == sorted(days)

@@ -1,0 +1,52 @@
+"""Compares regions (GB/T 2260): whether one lies in another, and which staff are competent there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from onehall.contracts.actors import Actor
+
+_COUNTY: Final = 6
+
+
+def is_competent(actor: Actor, department: str | None, region: str) -> bool:
+    """Whether the actor may work for this `department` in this `region`.
+
+    Staff at a hall are competent in the hall's region. Clients, and officers without a hall, are competent everywhere.
+    Work without a region belongs to the whole department. `chassis.domain.region_filter` has the same rule in SQL.
+    """
+    if department is None or actor.department != department:
+        return False
+    return not region or actor.region is None or is_within(region, actor.region)
+
+
+def area_of(actor: Actor) -> str | None:
+    """Return the area in which the actor is competent, as the digits with which the codes of its regions begin. Return
+    None if they are competent everywhere."""
+    return significant(actor.region) if actor.region else None
+
+
+def is_within(region: str, area: str) -> bool:
+    """Whether a region lies in a larger area, such as a province or a city. Townships and villages count as a part of
+    their county."""
+    return region[:_COUNTY].startswith(significant(area))
+
+
+def significant(area: str) -> str:
+    """Return the significant digits of an area's code: `51` for Sichuan, `5116` for a city, `511602` for a county."""
+    county = area[:_COUNTY]
+    while len(county) > 2 and county.endswith("00"):
+        county = county[:-2]
+    return county
+
+
+def nearest(regions: Iterable[str], district: str) -> str | None:
+    """Return the smallest of these regions that contains a district, or None. A township contains only itself and its
+    villages."""
+    containing = (region for region in regions if district.startswith(_prefix_of(region)))
+    return max(containing, key=lambda region: (region == district, len(_prefix_of(region))), default=None)
+
+
+def _prefix_of(region: str) -> str:
+    return region.removesuffix("000") if region[_COUNTY:].strip("0") else significant(region)

@@ -1,0 +1,72 @@
+"""What `cases` responds to those who review a change to a service item, or read its versions."""
+
+from typing import Any, Final, TypedDict
+
+from onehall.contracts.responses.item_editing import ItemDraft, Problem
+
+MAX_REASON: Final = 500
+MAX_DAYS_AHEAD: Final = 366
+
+Description = dict[str, Any]
+Names = dict[str, dict[str, str]]
+"""The names of the items and kinds of documents that descriptions refer to, by code."""
+
+
+class Comparison(TypedDict):
+    """`before` is empty for a new item."""
+
+    before: Description
+    after: Description
+
+
+class ChangedGuide(Comparison):
+    digest: str
+
+
+class Impact(TypedDict):
+    """`outcomes` counts what the `replayed` applications would have met."""
+
+    open_cases: int
+    begun_forms: int
+    replayed: int
+    outcomes: dict[str, int]
+
+
+class ItemReview(TypedDict):
+    """`items` has what publishing would change, and `meanwhile` what was published otherwise since the draft began.
+    `ended` says how the last review of this draft ended: `returned` with a `reason`, or `failed`. `companions` names
+    the services that are published with it, and `awaited` the departments that have yet to agree."""
+
+    draft: ItemDraft
+    name: dict[str, str] | str
+    may_edit: bool
+    actions: list[str]
+    problems: list[Problem]
+    items: list[Comparison]
+    meanwhile: list[Comparison]
+    guide: ChangedGuide | None
+    names: Names
+    impact: Impact | None
+    publish_on: str
+    ended: str
+    reason: str
+    companions: list[dict[str, str] | str]
+    awaited: list[str]
+
+
+class ItemVersion(Comparison):
+    published_at: str
+    origin: str
+
+
+class ItemVersions(TypedDict):
+    """`versions` are those of `item`, the newest first. `older` is the cursor of the next page."""
+
+    draft: ItemDraft
+    item: str
+    published: int
+    versions: list[ItemVersion]
+    older: int | None
+    names: Names
+    is_withdrawn: bool
+    may_withdraw: bool

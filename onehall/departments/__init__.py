@@ -1,0 +1,47 @@
+"""The client library (SDK) for a department's own systems. With it, a client receives the events of the department's
+cases, calls the platform's API and answers requests for evidence.
+
+Its commands are `onehall-subscribe`, `onehall-dead`, `onehall-trigger` and `onehall-answer`. The library needs only
+`contracts` and pika, the commands also need click, and `departments.answers` also needs joserfc.
+"""
+
+from onehall.departments.api import Api
+from onehall.departments.credentials import ClientCredentials, PersonToken
+from onehall.departments.dedupe import Dedupe, MemoryDedupe, SqliteDedupe
+from onehall.departments.errors import (
+    AccessRefused,
+    ApiUnreachable,
+    BrokerUnreachable,
+    BusError,
+    Conflict,
+    InvalidAddress,
+    NotFound,
+    NotPermitted,
+    Problem,
+    ProviderUnreachable,
+    QueueNotFound,
+    TryLater,
+)
+from onehall.departments.subscriber import Subscriber
+
+__all__ = [
+    "AccessRefused",
+    "Api",
+    "ApiUnreachable",
+    "BrokerUnreachable",
+    "BusError",
+    "ClientCredentials",
+    "Conflict",
+    "Dedupe",
+    "InvalidAddress",
+    "MemoryDedupe",
+    "NotFound",
+    "NotPermitted",
+    "PersonToken",
+    "Problem",
+    "ProviderUnreachable",
+    "QueueNotFound",
+    "SqliteDedupe",
+    "Subscriber",
+    "TryLater",
+]
