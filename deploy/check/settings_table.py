@@ -66,6 +66,8 @@ def settings_class(process: Process) -> type[ProcessSettings]:
     name = f"{process.module}.settings"
     if process.module == "chassis.webhooks":
         return WebhookSettings
+    if process.module == "services.cases.registries":
+        name = "services.cases.documents.registries.settings"
     if find_spec(name) is None:
         return Settings
     found = [

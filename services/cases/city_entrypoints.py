@@ -14,7 +14,7 @@ from chassis.runtime.timer import timer
 from onehall.contracts.city import City
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.catalogue.cache import POLL_SECONDS
-from services.cases.city import commands, queries
+from services.cases.city import code_labels, commands, queries
 from services.cases.city.announcement import ANNOUNCER
 from services.cases.city.edit_context import Editing
 from services.cases.core.base import CATALOGUE, CITY, CasesBase
@@ -68,3 +68,33 @@ class CityEntrypoints(CasesBase):
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
         ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))
+
+    @rpc
+    def list_halls_without(self, region: str) -> list[str]:
+        """Return the halls whose officers do not handle cases of this region. Only gateways of previous releases call
+        this."""
+        return self.places.halls_without(region)
+
+    @rpc
+    def list_halls_for(self, region: str) -> list[str]:
+        """Return the halls whose officers are competent in this region. Anybody may know where halls are."""
+        return [hall.code for hall in self.places.halls_for(region)]
+
+    @rpc
+    def get_names(
+        self,
+        departments: list[str] | None = None,
+        regions: list[str] | None = None,
+        items: list[str] | None = None,
+        halls: list[str] | None = None,
+    ) -> dict[str, dict[str, dict[str, str]]]:
+        """Return the names of places and service items that other services know by their codes."""
+        return code_labels.get_names(self.catalogue, self.places, departments, regions, items, halls)
+
+    @rpc
+    def list_places(self, department: str) -> dict[str, dict[str, dict[str, str]]]:
+        """Return the regions and halls where a department works. Everybody may know that.
+
+        Officers at a region's hall only get the places in their region.
+        """
+        return code_labels.list_places(self.places, department, self.actor.region)

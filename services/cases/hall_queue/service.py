@@ -1,15 +1,16 @@
-"""The entrypoints of tickets and counters."""
+"""The entrypoints of tickets and counters, with those of bookings."""
 
 from __future__ import annotations
 
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.runtime.timer import on_due
-from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import rpc_in_transaction
 from services.cases.hall_queue import board, counter_actions, retention, statistics, store, ticket_machines, tickets
+from services.cases.hall_queue.booking_service import BookingEntrypoints
 
 
-class TicketEntrypoints(CasesBase):
+class HallQueueEntrypoints(BookingEntrypoints):
     take_ticket = rpc_in_transaction(tickets.take_ticket)
     set_ticket_priority = rpc_in_transaction(tickets.set_priority)
     return_ticket = rpc_in_transaction(tickets.return_ticket)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import rpc_in_transaction
 from services.cases.item_editing import commands, new_items, queries, upload
+from services.cases.item_editing.opening.service import OpeningEntrypoints
+from services.cases.item_editing.review.service import ItemReviewEntrypoints
 
 
-class ItemEditingEntrypoints(CasesBase):
+class ItemEditingEntrypoints(ItemReviewEntrypoints, OpeningEntrypoints):
     get_new_item_choices = rpc_in_transaction(new_items.get_choices)
     begin_item_draft = rpc_in_transaction(new_items.begin_draft)
     get_item_draft = rpc_in_transaction(queries.get_draft)

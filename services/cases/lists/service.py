@@ -7,14 +7,15 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core import beneficiary_name
-from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.core.base import rpc_in_transaction
 from services.cases.core.handling.tokenizer import tokenize
-from services.cases.lists import export, person_search, queries, store
+from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, store, worklist
+from services.cases.lists.my_cases.service import OverviewEntrypoints
 
 _NOTES_BATCH_SIZE = 500
 
 
-class ListEntrypoints(CasesBase):
+class ListEntrypoints(OverviewEntrypoints):
     get_named = rpc_in_transaction(beneficiary_name.list_named)
     get_called = rpc_in_transaction(beneficiary_name.list_called)
     list_cases = rpc_in_transaction(queries.list_cases)
@@ -36,3 +37,8 @@ class ListEntrypoints(CasesBase):
         with self.transaction() as tx:
             notes = store.lock_unindexed_notes(tx.session, _NOTES_BATCH_SIZE)
             store.save_words(tx.session, {note: tokenize(note_text) for note, note_text in notes})
+
+    list_work = rpc_in_transaction(worklist.list_work)
+    assign_cases = rpc_in_transaction(bulk_assignment.assign_cases)
+    get_next_work = rpc_in_transaction(next_case.get_next_work)
+    take_next_work = rpc_in_transaction(next_case.take_next_work)

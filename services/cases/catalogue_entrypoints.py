@@ -1,0 +1,125 @@
+"""The entrypoints that show service items. They are outside `catalogue`, because an item's page also needs the
+subdomains above it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from chassis.runtime.rpc import rpc
+from onehall.contracts.responses.launch_readiness import CatalogueReadiness
+from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
+from services.cases.catalogue.blank_forms import with_blank_forms
+from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
+from services.cases.catalogue.item_grouping import Folding
+from services.cases.city.cross_region import issuing_authority
+from services.cases.city.cross_region.contacts import contacts_of
+from services.cases.core.base import CasesBase
+from services.cases.documents.declarations import domain as declaration_rules
+from services.cases.documents.evidence import fetchable_documents
+from services.cases.documents.prefilling.queries import get_known_answers
+from services.cases.documents.requirements import joint as joint_documents
+from services.cases.filing.drafts import quick_filing, start_page
+from services.cases.item_editing.preview import ItemPreview, get_preview
+from services.cases.reports.failed_searches import buffer
+
+
+class CatalogueEntrypoints(CasesBase):
+    @rpc
+    def list_items(
+        self,
+        q: str | None = None,
+        department: str | Sequence[str] | None = None,
+        kind: str | Sequence[str] | None = None,
+        cursor: str | None = None,
+        limit: int | None = None,
+        audience: str | None = None,
+        online: bool | None = None,
+        facets: bool = False,
+        theme: str | None = None,
+        channel: str | None = None,
+        cards: dict[str, Any] | None = None,
+    ) -> dict[str, Any]:
+        """List every item, or with `cards` (the fields of a `Folding`) one card for each service."""
+        folding = Folding(**cards) if cards else None
+        filters = Filter(department, kind, audience, online, theme, channel)
+        response = listing.list_items(
+            self.catalogue, q, filters, cursor, limit, facets, self.city["directory"], folding, self.places.name_of
+        )
+        # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
+        if q and facets and not cursor and filters == Filter():
+            buffer.record(q, response)
+        return response
+
+    @rpc
+    def get_guide(self, district: str | None = None) -> dict[str, Any]:
+        """Return what the home page shows everybody (`catalogue.guide`)."""
+        guide = home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
+        return district_selection.local_guide(self.catalogue, guide, district or "")
+
+    @rpc
+    def get_catalogue_readiness(self) -> CatalogueReadiness:
+        with self.transaction() as tx:
+            return launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
+
+    @rpc
+    def get_offered_at(self, channel: str, district: str | None = None) -> dict[str, Any]:
+        """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.guide`)."""
+        offered = home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
+        return offered | {
+            "popular": district_selection.local_links(self.catalogue, offered["popular"], district or "", channel)
+        }
+
+    @rpc
+    def get_item(self, code: str, version: int | None = None) -> dict[str, Any]:
+        """Return an item as published, or in the `version` under which a case was filed.
+
+        `fetched` lists the documents that may be fetched with the applicant's consent, and their sources.
+        """
+        catalogue = self.catalogue
+        if version is None:
+            item = catalogue.get(code)
+        else:
+            with self.transaction() as tx:
+                item = tx.item(code, version)
+        return self._item_view(catalogue, item) | district_selection.choice_view(
+            catalogue, item.code, self.places.name_of
+        )
+
+    @rpc
+    def get_item_preview(
+        self, code: str, view: str, region: str = "", answers: dict[str, Any] | None = None
+    ) -> ItemPreview:
+        with self.transaction() as tx:
+            preview = get_preview(tx, code, view, region, answers)
+        if "item" in preview:
+            item = ServiceItem(preview["item"])
+            preview["item"] = self._item_view(self.catalogue.with_item(item), item)
+        return preview
+
+    def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
+        described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
+        described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
+        return declaration_rules.described(described) | {
+            **issuing_authority.shown_name(self.places, catalogue, item, item.region),
+            "region_name": self.places.name_of(item.region),
+            "contacts": contacts_of(self.places, item.department, item.region),
+            "part_of": catalogue.bundle_of(item),
+            **withdrawal.withdrawal_view(catalogue, item),
+        }
+
+    @rpc
+    def get_start(
+        self, item: str, account: dict[str, Any] | None, answers: dict[str, Any] | None = None, with_known: bool = False
+    ) -> dict[str, Any]:
+        """Return what the page before a form shows: the `item`, and the conditions that this person does not meet.
+
+        `drafts.starting` describes the rest. `registers` are documents from which registries can fill in the whole
+        form, if the item offers that (`drafts.confirming`). `with_known` adds the `known` answers, as
+        `get_known_answers` returns them.
+        """
+        described = self.get_item(item)
+        with self.transaction() as tx:
+            start = {"item": described} | start_page.get_start(tx, item, account, answers or {})
+            start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
+            return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})

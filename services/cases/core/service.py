@@ -1,0 +1,27 @@
+"""The entrypoints for references, duplicate claims, and the staff who can have cases."""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
+from chassis.domain import staff_posts
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.timer import on_due
+from onehall.contracts.envelope import Envelope
+from services.cases.core.base import rpc_in_transaction
+from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
+from services.cases.core.external_references.commands import add_reference
+from services.cases.core.handling import assignable_officers, staff_departure
+
+
+class CoreEntrypoints(DuplicateClaimEntrypoints):
+    save_own_name = rpc_in_transaction(assignable_officers.save_own_name)
+    add_reference = rpc_in_transaction(add_reference)
+
+    @on_event("staff.appointed", "staff.left", at_once=True)
+    def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
+        staff_departure.release_cases(self.within(session), staff_posts.take(session, envelope))
+
+    @on_due(staff_posts.GIVE_BACK)
+    def on_left(self, session: Session, due: Due) -> None:
+        staff_departure.release_cases(self.within(session), due.key)

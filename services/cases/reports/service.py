@@ -1,0 +1,12 @@
+"""The entrypoints of all reports."""
+
+from __future__ import annotations
+
+from services.cases.reports.failed_searches.service import FailedSearchEntrypoints
+from services.cases.reports.fairness.service import FairnessEntrypoints
+from services.cases.reports.findings.service import FindingsEntrypoints
+from services.cases.reports.statistics.service import StatisticsEntrypoints
+
+
+class ReportEntrypoints(FailedSearchEntrypoints, FairnessEntrypoints, FindingsEntrypoints, StatisticsEntrypoints):
+    pass
