@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
 
@@ -10,30 +11,49 @@ from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue import store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.result_fields import granted_in
+from services.cases.catalogue.item_questions import walk_questions
 from services.cases.catalogue.validation.error_messages import item_error
 
 Description = Mapping[str, Any]
 
-_RELEASE: Final = "0.5"
-"""The release that has brought the keys below."""
-_FIELD_KEYS: Final = frozenset({"items", "x-kind", "x-list", "x-until", "x-required", "x-show-within"})
-_LIST_KEYS: Final = {
-    "documents": frozenset({"for_each", "only_within"}),
-    "parts": frozenset({"documents"}),
-    "steps": frozenset({"form", "files", "min_days", "another_officer"}),
+
+@dataclass(frozen=True, slots=True)
+class NewKeys:
+    """The keys of a description that a release has brought."""
+
+    of_item: tuple[str, ...] = ()
+    """A key at the top, or `part.key` for one in a mapping or in the entries of a list, such as `steps.files`."""
+    of_question: tuple[str, ...] = ()
+    """Keywords of any question: in the form, its rows, the record of a step, or what is granted."""
+    formats: tuple[str, ...] = ()
+
+
+NEW_KEYS: Final = {
+    "0.5.0": NewKeys(
+        of_item=(
+            *("documents.for_each", "documents.only_within", "parts.documents"),
+            *("steps.form", "steps.files", "steps.min_days", "steps.another_officer"),
+        ),
+        of_question=("items", "x-kind", "x-list", "x-until", "x-required", "x-show-within"),
+        formats=("bank-card",),
+    ),
+    "0.6.0": NewKeys(
+        of_item=(),
+        of_question=("x-convert-units", "x-identifies"),
+    ),
 }
 
 
 def upgrade_errors(session: Session, descriptions: Iterable[Description]) -> list[ItemError]:
     """Return an error for each item that has to wait for `onehall upgrade finish`. Replicas of the previous release
     load whatever is published, without validating it."""
-    errors = [
-        item_error(each["code"], path, "upgrade-unfinished")
-        for each in descriptions
-        if (path := next(_paths_of_new_features(each), None))
-    ]
-    return errors if errors and not feature_gates.is_finished(session, _RELEASE) else []
+    waiting = [keys for release, keys in NEW_KEYS.items() if not feature_gates.is_finished(session, release)]
+    errors = []
+    for description in descriptions:
+        paths = (path for keys in waiting for path in _find_keys(description, keys))
+        if path := next(paths, None):
+            errors.append(item_error(description["code"], path, "upgrade-unfinished"))
+    return errors
 
 
 def require_upgraded(session: Session, descriptions: Iterable[Description]) -> None:
@@ -66,12 +86,21 @@ def _arrays_of(description: Description) -> set[str]:
     return {name for name, field in _fields_of(description).items() if field["type"] == "array"}
 
 
-def _paths_of_new_features(description: Description) -> Iterator[str]:
-    for path, fields in (("form", _fields_of(description)), ("result.granted", granted_in(description))):
-        for name, field in fields.items():
-            if not _FIELD_KEYS.isdisjoint(field) or field.get("format") == "bank-card":
-                yield f"$.{path}.properties.{name}"
-    for name, keys in _LIST_KEYS.items():
-        for index, entry in enumerate(description.get(name, ())):
-            if not keys.isdisjoint(entry):
-                yield f"$.{name}[{index}]"
+def _find_keys(description: Description, keys: NewKeys) -> Iterator[str]:
+    """Yield the JSONPath of each use of these keys."""
+    for key in keys.of_item:
+        yield from _find_key(description, key.split("."), "$")
+    for path, question, _ in walk_questions(description):
+        yield from (f"{path}.{keyword}" for keyword in keys.of_question if keyword in question.schema)
+        if question.schema.get("format") in keys.formats:
+            yield path
+
+
+def _find_key(part: object, names: list[str], path: str) -> Iterator[str]:
+    if not names:
+        yield path
+    elif isinstance(part, list):
+        for index, entry in enumerate(part):
+            yield from _find_key(entry, names, f"{path}[{index}]")
+    elif isinstance(part, Mapping) and names[0] in part:
+        yield from _find_key(part[names[0]], names[1:], f"{path}.{names[0]}")

@@ -9,7 +9,7 @@ from sqlalchemy import text
 from cli.common import process_status, unfinished_upgrade
 from cli.common.process_status import ProcessStatus
 from onehall.contracts.release import VERSION
-from services.cases.catalogue import publishing, yaml_loader
+from services.cases.catalogue import backward_compatibility, publishing, yaml_loader
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.core.partners import store as partners
 from services.cases.core.partners.domain import FilingAgreement
@@ -86,6 +86,22 @@ def test_new_features_wait_for_the_end_of_the_upgrade(onehall, unfinished, tmp_p
     assert "cannot roll back" in onehall("upgrade", "finish")[1]
     assert unfinished_upgrade.find() == []
     assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
+
+
+def test_a_key_waits_only_for_its_own_release(onehall, monkeypatch, tmp_path):
+    future = backward_compatibility.NewKeys(of_item=("keywords", "result.valid_months"), of_question=("x-public",))
+    monkeypatch.setitem(backward_compatibility.NEW_KEYS, "99.0.0", future)
+    question = "{tree: {title: 树种, public: true}}"
+    uses = (
+        "keywords: [绿地]",
+        "result: {name: 决定书, valid_months: 12}",
+        f"asks: {{树木: {{trees: {{title: 树木, rows: {question}}}}}}}",
+        f"steps: [{{name: 勘查, asks: {question}}}, 审核]",
+        f"result: {{name: 决定书, asks: {question}}}",
+    )
+    status, _, errors = onehall("catalogue", "publish", *(write_source(tmp_path, use) for use in uses))
+    assert (status, errors.count("onehall upgrade finish")) == (2, len(uses)), errors
+    assert onehall("catalogue", "publish", write_source(tmp_path, ROWS))[0] == 0
 
 
 @pytest.mark.parametrize("status", [{"process": "gateway", "commit": "761f833"}, None], ids=["older", "frozen"])
