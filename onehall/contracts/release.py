@@ -9,7 +9,7 @@ from functools import cache
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
 
-VERSION = "0.5.0"
+VERSION = "0.6.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
 GATED_SERVICES = ("cases", "identity")
