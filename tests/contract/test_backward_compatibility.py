@@ -1,8 +1,7 @@
 """Backward compatibility: a client written against a released version still works: everything that this version offered
 still exists, and nothing has become stricter.
 
-The folder `released` has the descriptions of these versions. Events and names of the second release are in those of the
-third.
+`released` has a folder with the descriptions of each release. Events and names of 0.2 are in those of 0.3.
 """
 
 from __future__ import annotations
@@ -30,10 +29,9 @@ from tests.contract import public_interface
 from tests.contract.breaking_changes import Comparison
 from tests.support.gateway.api import make_described_gateway
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
-from tests.support.repository import ROOT
+from tests.support.repository import ROOT, find_files
 
 RELEASED = ROOT / "tests/contract/released"
-API = ("openapi", "openapi-second", "openapi-third", "openapi-fourth")
 COMMANDS = (
     (onehall, "onehall"),
     (subscribe, "onehall-subscribe"),
@@ -47,6 +45,12 @@ BOUNDS = {"ge": "minimum", "le": "maximum"}
 STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'string'}"
 """The only difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
 usual generators of clients cannot read. The value in the response is still null."""
+DESCRIBED_AS_NULL = ("0.1/openapi", "0.2/openapi", "0.3/openapi")
+
+
+def list_released(description):
+    """Return the names of a description in all releases, such as `0.1/openapi`."""
+    return sorted(f"{file.parent.name}/{file.stem}" for file in find_files(RELEASED, f"{description}.json"))
 
 
 def released(name):
@@ -61,12 +65,14 @@ def openapi():
     return make_described_gateway(FakeRpc()).get("/api/openapi.json").json()
 
 
-@pytest.mark.parametrize("release", API)
+@pytest.mark.parametrize("release", list_released("openapi"))
 def test_the_api_has_no_breaking_change(openapi, release):
-    assert list(Comparison(released(release), openapi).operations()) == ([STILL_NULL] if release in API[:3] else [])
+    assert list(Comparison(released(release), openapi).operations()) == (
+        [STILL_NULL] if release in DESCRIBED_AS_NULL else []
+    )
 
 
-@pytest.mark.parametrize("release", API)
+@pytest.mark.parametrize("release", list_released("openapi"))
 def test_generated_clients_keep_their_classes_and_functions(openapi, release):
     before = released(release)
     assert before["components"]["schemas"].keys() <= openapi["components"]["schemas"].keys()
@@ -79,7 +85,7 @@ def test_the_gateway_does_not_enforce_newly_declared_string_formats(openapi):
     """Clients of the first release may send a day as `2026年1月5日`, although the description now names a format. The
     gateway must accept this. The service that reads the text reports errors in it."""
     client, headers = make_gateway_client(FakeRpc()), bearer(scope=" ".join(SCOPES))
-    always = set(declared_formats(released("openapi-second")))
+    always = set(declared_formats(released("0.2/openapi")))
     declared = set(declared_formats(openapi)) - always
     assert declared > {("post", "/api/v1/mandates", "until"), ("get", "/api/v1/cases", "from")}
     for method, path, name in sorted(declared):
@@ -119,10 +125,10 @@ def test_a_breaking_change_is_detected(openapi, place, change, fault):
     for key in place:
         found = found[key]
     found.update(change)
-    assert any(fault in each for each in Comparison(released("openapi"), changed).operations())
+    assert any(fault in each for each in Comparison(released("0.1/openapi"), changed).operations())
 
 
-@pytest.mark.parametrize("release", ["asyncapi", "asyncapi-third", "asyncapi-fourth"])
+@pytest.mark.parametrize("release", list_released("asyncapi"))
 def test_events_have_no_breaking_change(release):
     old, new = released(release), asyncapi(VERSION, "https://hall.example")
     schemas = Comparison(old, new)
@@ -132,7 +138,7 @@ def test_events_have_no_breaking_change(release):
         assert list(schemas.output_changes(name, message["payload"], payload)) == []
 
 
-@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
+@pytest.mark.parametrize("release", list_released("offered"))
 def test_commands_accept_their_released_options(release):
     now = {}
     for command, name in COMMANDS:
@@ -145,16 +151,16 @@ def test_commands_accept_their_released_options(release):
         assert demanded <= {parameter for parameter, facts in parameters.items() if "is required" in facts}, name
 
 
-@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
+@pytest.mark.parametrize("release", list_released("offered"))
 def test_packages_keep_their_released_public_names(release):
     now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
     assert {module: names for module, names in gone.items() if names} == {}
 
 
-def test_the_gateways_of_all_releases_can_call_the_services():
-    """During an upgrade, the old gateway runs beside the new services. The folder `released` has the RPCs of all
-    released gateways, each as the number of its arguments and the names of others."""
+def test_the_gateway_of_the_previous_release_can_call_the_services():
+    """During an upgrade, the old gateway runs beside the new services. `released/calls.json` has its RPCs, each as the
+    number of its arguments and the names of others. Where it unpacks them, the fewest and the most are listed."""
     services = {each.name: each for each in (IdentityService, CasesService, NotifyService, RatingService)}
     for name, calls in released("calls").items():
         service, method = name.split(".")

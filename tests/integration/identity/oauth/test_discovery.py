@@ -18,7 +18,7 @@ from services.identity.oauth.endpoints.router import ENDPOINTS
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import BASE, SECRETS, basic, claims_of, header_of, returned
-from tests.support.repository import ROOT
+from tests.support.repository import ROOT, find_files
 
 RELEASED = ROOT / "tests/contract/released"
 ALGORITHMS = ("ES256", "RS256", "PS256", "HS256", "none")
@@ -95,9 +95,9 @@ def test_the_document_has_only_members_that_are_tested_here(document):
     assert document.keys() == KNOWN
 
 
-@pytest.mark.parametrize("release", ["discovery", "discovery-fourth"])
+@pytest.mark.parametrize("release", sorted(file.parent.name for file in find_files(RELEASED, "discovery.json")))
 def test_what_a_release_offered_is_still_there(document, release):
-    released = json.loads((RELEASED / f"{release}.json").read_text())
+    released = json.loads((RELEASED / release / "discovery.json").read_text())
     assert released.keys() <= document.keys()
     for name, value in released.items():
         if isinstance(value, list):
