@@ -6,6 +6,7 @@ FROM (
         ('attachments', $$SELECT id::text, status IN ('received', 'clean') FROM attachments$$),
         ('blank_forms', $$SELECT id::text, discard_at IS NULL FROM blank_forms$$),
         ('result_seals', $$SELECT id::text, sha256 IS NOT NULL FROM result_seals WHERE asked_at IS NOT NULL$$),
+        ('withdrawn_seals', $$SELECT id::text, true FROM withdrawn_seals$$),
         ('bulletin_files', $$SELECT id::text, part IS NOT NULL AND abandoned_at IS NULL FROM bulletin_files$$),
         ('pictures', $$SELECT id::text, part IS NOT NULL AND NOT is_unwanted FROM pictures$$)
 ) AS known (name, statement)

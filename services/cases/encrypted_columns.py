@@ -31,6 +31,7 @@ _FILES = table(
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _STEPS = table("step_records", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_FORM_VERSIONS = table("case_form_versions", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
@@ -48,6 +49,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
     EncryptedColumn(_STEPS, "content", "id", encryption.STEPS, associated_data=_by_id),
+    EncryptedColumn(_FORM_VERSIONS, "content", "id", encryption.FORM_VERSIONS, associated_data=_by_id),
     EncryptedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, associated_data=_by_id),
     EncryptedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, associated_data=_by_id),
     # needed only until the registry has responded

@@ -16,6 +16,7 @@ RESULTS: Final = "onehall.cases.results"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
 STEPS: Final = "onehall.cases.step-records"
+FORM_VERSIONS: Final = "onehall.cases.form-versions"
 QUESTIONS: Final = "onehall.cases.registry-questions"
 """These constants are the key purposes. What is encrypted for one purpose can only be decrypted for the same
 purpose."""
@@ -53,6 +54,7 @@ class Ciphers:
     evidence: DataCipher
     addresses: DataCipher
     steps: DataCipher
+    form_versions: DataCipher
     questions: DataCipher
     """The cipher for queries to evidence registries."""
     answers: AnswerHashes
@@ -68,6 +70,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         evidence=DataCipher(key, EVIDENCE, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),
         steps=DataCipher(key, STEPS, other_key),
+        form_versions=DataCipher(key, FORM_VERSIONS, other_key),
         questions=DataCipher(key, QUESTIONS, other_key),
         answers=AnswerHashes(key, other_key),
     )

@@ -221,6 +221,15 @@ CREATE TABLE case_figures_counted (
     CONSTRAINT case_figures_counted_id_check CHECK (id)
 );
 
+CREATE TABLE case_form_versions (
+    id uuid NOT NULL,
+    number text,
+    sequence integer,
+    part_entry bigint,
+    content bytea NOT NULL,
+    CONSTRAINT case_form_versions_check CHECK ((((number IS NULL) = (sequence IS NULL)) AND ((number IS NULL) <> (part_entry IS NULL))))
+);
+
 CREATE TABLE case_history (
     number text NOT NULL,
     sequence integer NOT NULL,
@@ -1234,7 +1243,17 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0099');
+CREATE TABLE withdrawn_seals (
+    id uuid NOT NULL,
+    result uuid NOT NULL,
+    sha256 bytea NOT NULL,
+    length integer NOT NULL,
+    media_type text NOT NULL,
+    reason text NOT NULL,
+    at timestamp with time zone NOT NULL
+);
+
+INSERT INTO alembic_version VALUES ('0100');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1286,6 +1305,15 @@ ALTER TABLE ONLY case_figures_counted
 
 ALTER TABLE ONLY case_figures
     ADD CONSTRAINT case_figures_pkey PRIMARY KEY (department, month, item, channel, event, days, kept);
+
+ALTER TABLE ONLY case_form_versions
+    ADD CONSTRAINT case_form_versions_number_sequence_key UNIQUE (number, sequence);
+
+ALTER TABLE ONLY case_form_versions
+    ADD CONSTRAINT case_form_versions_part_entry_key UNIQUE (part_entry);
+
+ALTER TABLE ONLY case_form_versions
+    ADD CONSTRAINT case_form_versions_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY case_history
     ADD CONSTRAINT case_history_pkey PRIMARY KEY (number, sequence);
@@ -1581,6 +1609,9 @@ ALTER TABLE ONLY webhook_deliveries
 ALTER TABLE ONLY webhooks
     ADD CONSTRAINT webhooks_pkey PRIMARY KEY (subscription);
 
+ALTER TABLE ONLY withdrawn_seals
+    ADD CONSTRAINT withdrawn_seals_pkey PRIMARY KEY (id);
+
 CREATE INDEX abandoned_seals_due ON abandoned_seals USING btree (next_at);
 
 CREATE INDEX attachments_of_case ON attachments USING btree (number) WHERE (number IS NOT NULL);
@@ -1761,6 +1792,8 @@ CREATE INDEX webhook_deliveries_requested ON webhook_deliveries USING btree (id)
 
 CREATE UNIQUE INDEX webhook_deliveries_turn ON webhook_deliveries USING btree (subscription, subject) WHERE (next_attempt_at IS NOT NULL);
 
+CREATE INDEX withdrawn_seals_of_result ON withdrawn_seals USING btree (result);
+
 CREATE TRIGGER case_history_is_append_only BEFORE DELETE OR UPDATE ON case_history FOR EACH ROW EXECUTE FUNCTION refuse_change();
 
 CREATE TRIGGER count_anew AFTER UPDATE OF form ON cases FOR EACH ROW WHEN ((old.form IS DISTINCT FROM new.form)) EXECUTE FUNCTION count_anew();
@@ -1798,6 +1831,12 @@ ALTER TABLE ONLY attachments
 
 ALTER TABLE ONLY case_addresses
     ADD CONSTRAINT case_addresses_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY case_form_versions
+    ADD CONSTRAINT case_form_versions_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY case_form_versions
+    ADD CONSTRAINT case_form_versions_part_entry_fkey FOREIGN KEY (part_entry) REFERENCES joint_part_history(id);
 
 ALTER TABLE ONLY case_history
     ADD CONSTRAINT case_history_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
@@ -1900,3 +1939,6 @@ ALTER TABLE ONLY webhook_deliveries
 
 ALTER TABLE ONLY webhooks
     ADD CONSTRAINT webhooks_subscription_fkey FOREIGN KEY (subscription) REFERENCES subscriptions(id);
+
+ALTER TABLE ONLY withdrawn_seals
+    ADD CONSTRAINT withdrawn_seals_result_fkey FOREIGN KEY (result) REFERENCES results(id);

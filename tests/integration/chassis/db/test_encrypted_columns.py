@@ -16,6 +16,7 @@ from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as cases_columns
 from services.cases.casework.step_records import store as step_records
 from services.cases.core import encryption
+from services.cases.core.form_versions import store as form_versions
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence import form_comparison
 from services.cases.documents.evidence import store as evidence
@@ -86,6 +87,7 @@ EXEMPT = {
         "results.code_hash": "SHA-256",
         "result_documents.sha256": "SHA-256",
         "result_seals.sha256": "SHA-256",
+        "withdrawn_seals.sha256": "SHA-256",
         "recently.key": "SHA-256",
     },
     "notify": {},
@@ -258,6 +260,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
         session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})
         record = step_records.Record(str(uuid.uuid4()), 1, "a", NOW, {})
         step_records.save(session, cipher_for(encryption.STEPS, COOKIE_KEY), result, (2, "inspect"), record)
+        forms = form_versions.Forms({}, {})
+        form_versions.add_for_case(session, cipher_for(encryption.FORM_VERSIONS, COOKIE_KEY), result, 2, forms)
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
         evidence.save_content(session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())

@@ -1,0 +1,94 @@
+"""Loads and saves the encrypted answers before and after each correction.
+
+A row has both forms, because a correction by release 0.5 or older leaves no row. With the earlier form alone, its
+changes would be taken for those of the correction before it.
+"""
+
+from __future__ import annotations
+
+import json
+import uuid
+from collections.abc import Collection
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from sqlalchemy import Row, text
+
+from chassis.crypto.encryption import DataCipher
+from chassis.db.database import Session
+from services.cases.core.joint_parts.domain import CORRECTED
+
+_ADD = text(
+    "INSERT INTO case_form_versions (id, number, sequence, part_entry, content)"
+    " VALUES (CAST(:id AS uuid), :number, :sequence, :part_entry, :content)"
+)
+_OF_CASES = text(
+    "SELECT number, sequence, CAST(id AS text) AS id, content FROM case_form_versions WHERE number = ANY (:numbers)"
+)
+_OF_PARTS = text(
+    """
+    SELECT h.joint, h.item, h.at, CAST(v.id AS text) AS id, v.content
+    FROM joint_part_history h LEFT JOIN case_form_versions v ON v.part_entry = h.id
+    WHERE h.joint = ANY (:joints) AND h.event = :event ORDER BY h.id
+    """
+)
+_DELETE_OF_PART = text(
+    "DELETE FROM case_form_versions"
+    " WHERE part_entry IN (SELECT id FROM joint_part_history WHERE joint = :joint AND item = :item)"
+)
+
+
+class Forms(NamedTuple):
+    before: dict[str, Any]
+    after: dict[str, Any]
+
+
+class PartCorrection(NamedTuple):
+    """A correction of a waiting part of a joint case. `forms` is None if they were not kept, or their key is lost."""
+
+    at: datetime
+    forms: Forms | None
+
+
+def add_for_case(session: Session, cipher: DataCipher, number: str, sequence: int, forms: Forms) -> None:
+    """`sequence` is the correction's entry in the history of the case."""
+    session.execute(_ADD, _encrypt(cipher, forms) | {"number": number, "sequence": sequence, "part_entry": None})
+
+
+def add_for_part(session: Session, cipher: DataCipher, entry: int, forms: Forms) -> None:
+    """`entry` is the correction's id in the history of a waiting part."""
+    session.execute(_ADD, _encrypt(cipher, forms) | {"number": None, "sequence": None, "part_entry": entry})
+
+
+def load_for_cases(
+    session: Session, cipher: DataCipher, numbers: Collection[str]
+) -> dict[tuple[str, int], Forms | None]:
+    """Return the forms by case number and sequence. They are None if their key is lost."""
+    rows = session.execute(_OF_CASES, {"numbers": list(numbers)}) if numbers else ()
+    return {(row.number, row.sequence): _decrypt(cipher, row) for row in rows}
+
+
+def load_for_parts(
+    session: Session, cipher: DataCipher, joints: Collection[str]
+) -> dict[tuple[str, str], list[PartCorrection]]:
+    """Return the corrections that parts got while they waited, by joint number and item, the oldest first."""
+    rows = session.execute(_OF_PARTS, {"joints": list(joints), "event": CORRECTED}) if joints else ()
+    found: dict[tuple[str, str], list[PartCorrection]] = {}
+    for row in rows:
+        forms = _decrypt(cipher, row) if row.id else None
+        found.setdefault((row.joint, row.item), []).append(PartCorrection(row.at, forms))
+    return found
+
+
+def delete_for_part(session: Session, joint: str, item: str) -> None:
+    session.execute(_DELETE_OF_PART, {"joint": joint, "item": item})
+
+
+def _encrypt(cipher: DataCipher, forms: Forms) -> dict[str, Any]:
+    row_id = str(uuid.uuid4())
+    return {"id": row_id, "content": cipher.encrypt(json.dumps(forms._asdict()).encode(), row_id.encode())}
+
+
+def _decrypt(cipher: DataCipher, row: Row[Any]) -> Forms | None:
+    plain = cipher.decrypt_or_none(bytes(row.content), row.id.encode())
+    return None if plain is None else Forms(**json.loads(plain))
