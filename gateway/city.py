@@ -144,7 +144,7 @@ async def follow(rpc: Calls) -> None:
     while True:
         error = await _fetch(rpc)
         if error is not None and last is None:
-            # only once: `cases` is down, or of a release without a directory, and the next attempts say the same
+            # only once: `cases` is down, and the next attempts say the same
             log.info("the directory cannot be refreshed (%s), so the last one stays in use", type(error).__name__)
         last = error
         is_waiting = isinstance(error, ServiceUnavailable) and not _current.is_known

@@ -22,7 +22,7 @@ from amqp.exceptions import AccessRefused
 from kombu import Queue
 from nameko import messaging
 from nameko import rpc as nameko_rpc
-from nameko.exceptions import IncorrectSignature, MalformedRequest
+from nameko.exceptions import IncorrectSignature, MalformedRequest, MethodNotFound
 
 from chassis.messaging.amqp_channel import CONNECTION_ERRORS, ResilientConsumer
 from chassis.observability.http_server import as_json
@@ -188,11 +188,16 @@ class HttpRpc(nameko_rpc.SharedExtension):
             replies.put(reply_to_caller(result, exc_info))
             return result, exc_info
 
+        entrypoint = self._entrypoints.get(method)
+        if entrypoint is None:
+            return reply_to_caller(None, (MethodNotFound, MethodNotFound(method), None))
         try:
-            entrypoint, call = self._entrypoints[method], json.loads(body)
+            call = json.loads(body)
             arguments, keywords, context = call["args"], call["kwargs"], dict(call.get("context") or {})
             entrypoint.check_signature(arguments, keywords)
-        except (KeyError, TypeError, ValueError, IncorrectSignature) as error:
+        except IncorrectSignature as error:
+            return reply_to_caller(None, (IncorrectSignature, error, None))
+        except (KeyError, TypeError, ValueError) as error:
             return reply_to_caller(None, (MalformedRequest, MalformedRequest(str(error)), None))
         self.container.spawn_worker(entrypoint, arguments, keywords, context_data=context, handle_result=handle_result)
         return replies.get(timeout=_REPLY_TIMEOUT_SECONDS)

@@ -16,6 +16,12 @@ _MAX_REQUEST_BYTES = 16_777_216
 """As large as a message at the broker may be. A workbook with 20,000 staff is a request of about 5 MB."""
 
 
+class MethodNotFound(Exception):
+    """Nameko's error of this name, with the same path in a reply, for processes that must not import Nameko."""
+
+    __module__ = "nameko.exceptions"
+
+
 def secret_of(key: str) -> str:
     """Return the shared secret for RPCs between two processes that both have this encryption key."""
     return derive(key, "onehall.direct-calls").hex()

@@ -146,7 +146,7 @@ class Checker:
             except ServiceError:
                 pass
             except InternalError as error:
-                # during an upgrade, a service may be older than this process and not know the RPC
+                # a failure in a service must not end this loop
                 log.warning(
                     "interrupted checks of files are not continued, and unneeded files are not removed; "
                     "trying again: %s",

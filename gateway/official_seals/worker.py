@@ -55,7 +55,6 @@ class Sealer:
             try:
                 await self.begin_due()
             except (ServiceError, InternalError) as error:
-                # during an upgrade, `cases` may be older than this process and not know the RPC
                 log.warning("it is not known which results need a seal; trying again: %s", type(error).__name__)
                 await asyncio.sleep(scaled(POLL_SECONDS))
             if self._tasks:

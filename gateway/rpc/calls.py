@@ -20,10 +20,22 @@ Result = TypeVar("Result")
 Method = Callable[Concatenate[Any, P], Result]
 """A method of a service, named as in `gateway.rpc_methods`."""
 
+_UNKNOWN_METHOD_PATHS = (
+    "nameko.exceptions.MethodNotFound",
+    "nameko.exceptions.IncorrectSignature",
+    # Version skew with 0.5: over HTTP, its services respond with this instead of the two above
+    "nameko.exceptions.MalformedRequest",
+)
+
 
 class InternalError(Exception):
     """A service has failed because of an error of its own. No caller may see the text of the error, so it is only for
     the log."""
+
+
+class UnknownMethod(InternalError):
+    """The service has no method with this name and these parameters, and has done nothing. A fallback for version skew
+    catches this, so that it hides no real failure. Anywhere else it is a bug like any other `InternalError`."""
 
 
 class ConnectionLost(Exception):
@@ -92,13 +104,15 @@ def fields_of(actor: Actor) -> dict[str, Any]:
 
 
 def result_of(reply: dict[str, Any]) -> Any:
-    """Return the result in a service's reply. If the reply has an error instead, raise it as an exception. A reply also
-    has the service's current time, which is passed to `clock`. Replies of previous releases lack it."""
+    """Return the result in a service's reply. If the reply has an error instead, raise it as an exception. A result
+    comes with the service's current time, which is passed to `clock`."""
     if "now" in reply:
         clock.observe(datetime.fromtimestamp(reply["now"], UTC))
     error = reply.get("error")
     if not error:
         return reply["result"]
+    if error["exc_path"] in _UNKNOWN_METHOD_PATHS:
+        raise UnknownMethod(error["exc_path"])
     error_class = ERROR_OF_PATH.get(error["exc_path"])
     if error_class is None:
         raise InternalError(f"{error['exc_path']}: {error.get('value') or error.get('exc_args')}")

@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from copy import deepcopy
 from typing import Annotated, Any
 
@@ -16,7 +15,6 @@ from gateway.api.documents.document_schemas import Documents, File
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
-from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from onehall.contracts.actors import IN_PERSON
@@ -63,9 +61,7 @@ FORM_OF_CASE["requestBody"]["content"]["multipart/form-data"]["schema"]["propert
 async def list_draft_documents(services: Services, actor: CasesActor, draft: Id) -> Response:
     found = await services.by(actor).call(cases.list_documents, {"draft": draft})
     if "waived" in found and actor.acr >= IN_PERSON:
-        # a `cases` of the previous release does not know this RPC, and waives nothing
-        with suppress(InternalError):
-            found = await services.by(actor).call(cases.list_draft_documents, draft, await account_of(services, actor))
+        found = await services.by(actor).call(cases.list_draft_documents, draft, await account_of(services, actor))
     return JSONResponse(found)
 
 

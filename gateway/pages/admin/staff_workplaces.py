@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Any
 
 from gateway import city
-from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity
 from gateway.web.page import Page
 
@@ -22,11 +20,9 @@ async def choices(page: Page, member: Mapping[str, Any] | None = None) -> Choice
     departments = [each["code"] for each in known.open_departments]
     halls = [*(each["code"] for each in known.open_halls), *known.city.get("undeclared_halls", [])]
     if not known.city["is_declared"] or known.city["source"] == "file":
-        # the previous release of `identity` does not have the method
-        with suppress(InternalError):
-            in_use = await page.call(identity.get_in_use)
-            departments += [code for code in in_use["departments"] if known.department(code) is None]
-            halls += [code for code in in_use["halls"] if known.hall(code) is None]
+        in_use = await page.call(identity.get_in_use)
+        departments += [code for code in in_use["departments"] if known.department(code) is None]
+        halls += [code for code in in_use["halls"] if known.hall(code) is None]
     if member is not None:
         departments.append(member["department"])
         halls.append(member["hall"])

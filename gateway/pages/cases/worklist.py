@@ -78,7 +78,9 @@ async def _page(
     has_answered: bool = False,
 ) -> Response:
     chosen = shown if shown in SHOWN + RETIRED else SHOWN[0]
-    (work, sort), others = await asyncio.gather(_list(page, chosen, cursor, assigned, sort), _other_work(page))
+    if sort != FILED:
+        sort = LIMIT
+    work, others = await asyncio.gather(_list(page, chosen, cursor, assigned, sort), _other_work(page))
     known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.request.app.state.zone
     page.work_counts = work_badges.from_worklist(counts | others)
     is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
@@ -110,18 +112,11 @@ async def _page(
     )
 
 
-async def _list(
-    page: Page, shown: str, cursor: str | None, assigned: str | None, sort: str | None
-) -> tuple[dict[str, Any], str]:
-    """Return a page of the worklist, and the order that it has."""
-    name, username, assigned = page.signed_in.name, page.signed_in.username, assigned or None
-    if sort == FILED:
-        try:
-            return await page.call(cases.list_work, shown, cursor, PAGE_SIZE, name, assigned, username, FILED), FILED
-        except InternalError:
-            # during an upgrade, `cases` of release 0.4 does not know this order, nor its cursors
-            cursor = None
-    return await page.call(cases.list_work, shown, cursor, PAGE_SIZE, name, assigned, username), LIMIT
+async def _list(page: Page, shown: str, cursor: str | None, assigned: str | None, sort: str) -> dict[str, Any]:
+    officer = page.signed_in
+    return await page.call(
+        cases.list_work, shown, cursor, PAGE_SIZE, officer.name, assigned or None, officer.username, sort
+    )
 
 
 def _filters(work: dict[str, Any], chosen: str) -> list[str]:

@@ -71,7 +71,7 @@ async def go_to_start(page: ThisPage) -> Response:
         return RedirectResponse(STAFF, 303)
     try:
         is_ready = (await _load(page)).is_ready
-    except Exception as error:  # a service is down or of the previous release, and operators must still get to work
+    except Exception as error:  # operators must get to work even if a service fails
         log.info("the checklist cannot be read (%s), so the operator gets the list of staff", type(error).__name__)
         is_ready = True
     return RedirectResponse(STAFF if is_ready else CHECKLIST, 303)

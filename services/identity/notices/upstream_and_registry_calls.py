@@ -12,7 +12,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from chassis.db.database import Database
-from chassis.runtime.rpc_over_http import reply_to_caller
+from chassis.runtime.rpc_over_http import MethodNotFound, reply_to_caller
 from chassis.util import clock, request_context
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ServiceError
@@ -68,6 +68,8 @@ class GatewayRequests:
             "come_back": self._upstream_handler.come_back,
             "sign_out": self._upstream_handler.sign_out,
         }
+        if method not in methods:
+            raise MethodNotFound(method)
         return methods[method]
 
     async def close(self) -> None:

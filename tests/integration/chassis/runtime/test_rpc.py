@@ -10,7 +10,8 @@ import pytest
 
 from chassis.messaging import broker_topology
 from gateway.rpc.broker import Broker
-from gateway.rpc.calls import Call, InternalError, result_of
+from gateway.rpc.calls import Call, InternalError, UnknownMethod, result_of
+from gateway.rpc.http_fallback import HttpTransport
 from onehall.contracts import topology
 from onehall.local import health_check
 from tests.support.servers.processes import SLOW, running, wait_until
@@ -64,3 +65,29 @@ def test_a_service_that_restarts_its_consumer_loses_no_call(amqp_uri, rating):
                 assert [result_of(each) for each in await asyncio.gather(*pair)] == ["x" * number, "x"]
 
     asyncio.run(call())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("call", "expected", "reason"),
+    [
+        (Call("rating", "get_digits", (2,), {}), UnknownMethod, "MethodNotFound"),
+        (Call("rating", "get_letters", (2,), {"upper": True}), UnknownMethod, "IncorrectSignature"),
+        (Call("rating", "get_letters", ("two",), {}), InternalError, "TypeError"),
+    ],
+)
+def test_both_transports_distinguish_an_unknown_method_from_a_failure(
+    servers, amqp_uri, rating, call, expected, reason
+):
+    async def get_replies() -> list[dict]:
+        urls = {"rating": f"http://127.0.0.1:{servers.ports['rating']}"}
+        http = HttpTransport(urls, servers.environment["ONEHALL_RPC_SECRET"], SLOW)
+        async with connected(amqp_uri) as broker:
+            replies = [await broker.call(call), await http.call(call)]
+        await http.close()
+        return replies
+
+    for reply in asyncio.run(get_replies()):
+        with pytest.raises(InternalError, match=reason) as raised:
+            result_of(reply)
+        assert raised.type is expected

@@ -20,7 +20,7 @@ def test_the_chosen_order_lasts_through_pages_cases_and_assignments() -> None:
     assert sorted_by(gateway.get("/work?sort=unknown", headers=ENGLISH).text) == ["Time left"]
     page = gateway.get("/work?shown=mine&sort=filed", headers=ENGLISH).text
     assert sorted_by(page) == ["Filed"]
-    assert [call[6:] for call in rpc.of("cases.list_work")] == [(), ("filed",)]
+    assert [call[6:] for call in rpc.of("cases.list_work")] == [("limit",), ("filed",)]
     assert 'href="/work?shown=mine&amp;sort=filed&amp;cursor=abc"' in page
     assert 'href="/cases/OH-1?shown=mine&amp;sort=filed"' in page
     rpc.answers["cases.assign_cases"] = {"given": {"erin": 1}, "left": [], "next": None}
@@ -29,15 +29,15 @@ def test_the_chosen_order_lasts_through_pages_cases_and_assignments() -> None:
     assert "sort=filed" in response.headers["location"]
 
 
-def test_a_service_of_the_previous_release_gives_the_usual_order() -> None:
+def test_a_failure_of_the_chosen_order_is_not_hidden_by_another_order() -> None:
     def list_work(*args: Any) -> dict[str, Any]:
         if "filed" in args:
-            raise InternalError("nameko.exceptions.IncorrectSignature")
+            raise InternalError("sqlalchemy.exc.DBAPIError")
         return {"items": [CASE], "next": None}
 
     rpc, gateway = with_worklist([])
     rpc.answers["cases.list_work"] = list_work
-    assert sorted_by(gateway.get("/work?sort=filed", headers=ENGLISH).text) == ["Time left"]
+    assert gateway.get("/work?sort=filed").status_code == 500
 
 
 def test_after_the_last_decision_the_worklist_says_what_was_decided() -> None:
