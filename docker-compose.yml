@@ -110,7 +110,7 @@ x-relay: &relay
 
 services:
   rabbitmq:
-    # .env.example names the current series. A .env without it is of an earlier release, whose volume only 4.1 and 4.2 open
+    # .env.example names the current series. A .env without it is of release 0.4 or older, whose volume only 4.1 and 4.2 open
     image: ${ONEHALL_RABBITMQ_IMAGE:-rabbitmq:4.1-management}
     entrypoint: [sh, /onehall/rabbitmq.sh, docker-entrypoint.sh]
     command: [rabbitmq-server]

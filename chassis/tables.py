@@ -55,7 +55,7 @@ def create_outbox(op: Operations) -> None:
     """Create the outbox, the table of events that are to be published. An event gets a `position` when the broker has
     confirmed it, and stays in the table as history.
 
-    Two names end with 1, as in the databases of the first release. So later migrations find the same names everywhere.
+    Two names end with 1, as in the databases of release 0.1. So later migrations find the same names everywhere.
     """
     op.execute(
         """

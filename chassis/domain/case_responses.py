@@ -4,8 +4,8 @@ The service builds them, the gateway reads them, and the tests' samples have the
 sides. Nothing is validated at run time. They are internal: the API's models are in `gateway.api`, so never use one as a
 parameter or return type of a route.
 
-A field is `NotRequired` if only some readers get it, or if a service of the previous release does not send it. Times
-and days are ISO 8601 strings, and names map languages to texts.
+A field is `NotRequired` if only some readers or some cases have it. Times and days are ISO 8601 strings, and names map
+languages to texts.
 """
 
 from collections.abc import Sequence

@@ -28,7 +28,7 @@ def declare(channel: Any, queues: Iterable[topology.Queue]) -> None:
 
 def try_to_declare(connection: Any, queue: topology.Queue) -> bool:
     """Declare a queue at the broker. Return False if the broker does not allow it to our account. This happens as long
-    as its accounts are those of an earlier version."""
+    as its accounts lack the permissions for a new queue."""
     return _is_accepted(connection, _ACCESS_REFUSED, lambda channel: declare(channel, [queue]))
 
 
@@ -111,8 +111,8 @@ def bindings(queue: topology.Queue) -> frozenset[tuple[str, str, str]]:
 
 
 def _declare_unless_mismatched(connection: Any, name: str, arguments: dict[str, Any]) -> None:
-    """Declare a queue, but leave it as it is if an earlier version has declared it with other arguments. It cannot be
-    deleted and declared again: it holds dead letters or answers, which are stored nowhere else."""
+    """Declare a queue, but leave it as it is if it was declared with other arguments. It cannot be deleted and declared
+    again: it holds dead letters or answers, which are stored nowhere else."""
     _is_accepted(
         connection,
         _PRECONDITION_FAILED,

@@ -79,8 +79,8 @@ class Maintenance:
         self._rebinder.restore()
 
     def _discard_outdated(self, management: Management) -> None:
-        """Delete queues that an earlier version has declared with other arguments, because these arguments cannot be
-        changed. Such a queue is then declared and filled again, like a lost one.
+        """Delete queues that were declared with other arguments, because these arguments cannot be changed. Such a
+        queue is then declared and filled again, like a lost one.
 
         Dead letters stay, because they are stored nowhere else.
         """

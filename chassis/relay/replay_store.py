@@ -67,8 +67,8 @@ _LOWER_MARK = """
 WITH dead AS (UPDATE queue_dead_letters SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s)
 UPDATE queue_positions SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s
 """
-# a relay of a previous release does not know the second table. It saves a mark only while there are no dead letters, so
-# the further mark is right
+# releases up to 0.3 did not write the second table. They saved a mark only while there were no dead letters, so the
+# further mark is right
 _QUEUE_STATES = """
 SELECT queue, position, CASE WHEN dead.handled >= known.handled
     THEN ARRAY[dead.handled, dead.except_last] ELSE ARRAY[known.handled, known.except_last] END

@@ -213,8 +213,8 @@ class QueueMonitor:
             self._replayer.begin(queue, position, "new binding")
 
     def _adopt(self, queue: topology.Queue, exists: bool) -> None:
-        """Begin to watch a queue that was never seen before. If it exists, an earlier version has made it, and it stays
-        as it is. A new queue gets the whole history."""
+        """Begin to watch a queue that was never seen before. If it exists, it stays as it is. A new queue gets the
+        whole history."""
         if exists:
             broker_topology.declare(self._channel, [queue])
             self._store.register(queue.name, 0)

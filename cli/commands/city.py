@@ -48,11 +48,11 @@ def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, ye
 @city.command()
 @click.argument("file", type=click.Path(dir_okay=False, allow_dash=True), default="-")
 def export(file: str) -> None:
-    """Write the directory as a file for ONEHALL_PLACES_FILE, which release 0.4 needs after a rollback.
+    """Write the directory as a file for ONEHALL_PLACES_FILE.
 
     Without FILE, print it. Such a file has no departments, no names of townships, no map links and no site settings.
     Opening hours become a text, closed halls are open, and closed offices only issue results. All of that stays in the
-    database, and is in force again after the next upgrade.
+    database.
     """
     with city_context.editing() as editing:
         content = places_file_transfer.export(editing)

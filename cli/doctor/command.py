@@ -295,7 +295,7 @@ def _about_disk(statuses: object) -> Iterator[Finding]:
 
 
 def _about_disks_of(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
-    """Yield one finding, about the fullest disk. A process of an earlier release does not report its disk."""
+    """Yield one finding, about the fullest disk."""
     reported = [(each.name, (each.status or {}).get(statusz.DISK_FREE)) for each in statuses]
     disks = [(name, disk_space.FreeSpace(free["size"], free["ratio"])) for name, free in reported if free]
     if not disks:

@@ -58,7 +58,6 @@ def find(network: bytes | None = None) -> list[Finding]:
     except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
     found += [*_about_settings(statuses), *_about_broker(statuses), *_about_roles(), *_about_ports()]
-    # a process of an earlier release does not check its settings
     if silent := sorted({each.process for each in statuses if hardening_checks.ENTRY not in (each.status or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
     if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:

@@ -1,4 +1,4 @@
-"""Finds what a platform without the demo lacks to open, and what an earlier release has left of the demo."""
+"""Finds what a platform without the demo lacks to open, and what releases up to 0.4 have left of the demo."""
 
 from __future__ import annotations
 

@@ -27,13 +27,13 @@ _LEFT = """
         AND newer.status = 'closed' AND newer.decision = 'approved' AND newer.joint IS NULL AND older.joint IS NULL
         AND former.serial = (SELECT max(serial) FROM results WHERE number = former.number)
 """
-# a previous release let a certificate be replaced by that of an older application which was approved late
+# releases up to 0.3 let a certificate be replaced by that of an older application which was approved late
 _REPLACED_LATE = text(
     f"{_LEFT} AND next.status = 'valid' AND next.preferred_at IS NULL AND newer.submitted_at > older.submitted_at"
     " ORDER BY former.number, next.number"
 )
-# a replica of the previous release may have taken back a renewal during the upgrade, or there is a newer certificate
-# that may be about the same subject
+# release 0.3 may have taken back a renewal after the migration that repairs this, or there is a newer certificate that
+# may be about the same subject
 _NOT_RESTORED = text(
     f"{_LEFT} AND next.replaced_by IS NULL AND (next.status = 'revoked' AND next.end_reason = 'error'"
     " OR next.end_reason = 'reopened') ORDER BY former.number, next.number"

@@ -1,4 +1,4 @@
-"""Finds valid results that a previous release should not have issued or restored. `onehall doctor` lists them, because
+"""Finds valid results that releases up to 0.4 should not have issued or restored. `onehall doctor` lists them, because
 only an officer may take something from a citizen."""
 
 from __future__ import annotations

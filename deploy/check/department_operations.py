@@ -63,7 +63,7 @@ The operations' own names are clear only within the module of the API where they
 
 WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note", "ask_applicant", "answer_case_question"})
 """Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
-an earlier release knows no keys for other operations, and would do them twice."""
+release 0.4 or older knows no keys for other operations, and would do them twice."""
 
 _HEAD: Final = f'''"""The API's operations for departments' clients, and the types of their requests and responses.
 

@@ -47,8 +47,8 @@ memory_settings() {
 	is_older "$series" 4.3 || echo "quorum_queue.wal_max_size_bytes = $wal"
 }
 
-# After a rollback, the Compose file of OneHall 0.4 would start 4.1 without this script. So the volume protects itself,
-# too: it is the home folder, whose `.erlang` Erlang evaluates before RabbitMQ starts
+# Another Compose file may start an older RabbitMQ without this script. So the volume protects itself, too: it is the home folder, whose
+# `.erlang` Erlang evaluates before RabbitMQ starts
 mark_data() {
 	cat >"$data/.erlang" <<-END
 		[Major, Minor | _] = string:tokens(os:getenv("RABBITMQ_VERSION", "$series"), "."),

@@ -53,7 +53,7 @@ _CODE = re.compile(
     rf"(?<![0-9a-z])(?:{_PART}{{5}}[ \-–—]?{_PART}{{5}}|{_PART}{{4}}(?:[ \-–—]?{_PART}{{4}}){{2}})(?![0-9a-z])",
     re.IGNORECASE,
 )
-"""Matches a progress code in a message. It has ten characters. A code of an earlier release has twelve, and people send
+"""Matches a progress code in a message. It has ten characters. A code of releases up to 0.2 has twelve, and people send
 the case number with it."""
 
 QueryText = Annotated[str, Query(max_length=200)]

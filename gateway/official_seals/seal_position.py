@@ -21,8 +21,7 @@ _FIXED: Final = (200, 124, 313, 237)
 def position_of(pdf: bytes, date_line: str) -> Place:
     """Return the position for the seal on the last page. `date_line` is the line of the document that has its date.
 
-    The position is read from the PDF itself, since a retry sends the stored document, which a previous release may have
-    made.
+    The position is read from the PDF itself, since a retry sends the stored document, which release 0.4 may have made.
     """
     with closing(pypdfium2.PdfDocument(pdf)) as document:
         pages = len(document)

@@ -29,7 +29,7 @@
     const list = element("ul", "govuk-list oh-chosen");
     const errorMessage = element("p", "govuk-error-message");
     errorMessage.setAttribute("role", "status");
-    // our own words stand for the browser's control. A page of an earlier release does not have them
+    // our own words stand for the browser's control. A cached page of release 0.3 or older does not have them
     const control = field.closest(".oh-choose") ?? field;
     control.before(list, errorMessage);
     control.classList.add("oh-hand-in--live");

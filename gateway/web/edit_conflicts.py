@@ -76,7 +76,7 @@ def merge(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) ->
 
 def is_unchanged(posted: FormData, name: str, typed: str) -> bool:
     """Return whether a field still has the text that the form showed when it was opened. If the posted form has no
-    checksums, because the page was opened before an upgrade, nobody can tell, and the result is `True`."""
+    checksums, because the page is of release 0.2 or older, nobody can tell, and the result is `True`."""
     return CHECKSUMS_FIELD not in posted or _checksums_in(posted).get(name, _checksum("")) == _checksum(typed)
 
 

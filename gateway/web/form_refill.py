@@ -138,7 +138,7 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
     for control in controls:
         name = control.attributes["name"] or ""
         if name in base and base & posted:
-            # a page that was opened before an upgrade may have no checksums. Those of the new text would then be wrong
+            # an open page of release 0.2 or older has no checksums. Those of the new text would then be wrong
             control.attributes["value"] = values[name][0] if values[name] else ""
         if _is_skipped(control):
             continue

@@ -2,8 +2,8 @@
 language.
 
 It is saved when it is chosen, so other pages need no RPC for it. A choice from before the sign-in is valid for ten
-minutes, and so is one that could not be saved at once. A browser may still have a choice from a release that did not
-save languages: it is used until the account has one.
+minutes, and so is one that could not be saved at once. A browser may still have a choice from release 0.1, which did
+not save languages: it is used until the account has one.
 """
 
 from __future__ import annotations

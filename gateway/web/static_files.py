@@ -49,7 +49,7 @@ class _Files(StaticFiles):
         if scope.get("asked_version") == version_of(file):
             response.headers["Cache-Control"] = CACHE_FOR_A_YEAR
         else:
-            # the previous release had the version in the query string
+            # cached pages of releases up to 0.2 have the version in the query string
             has_version_in_query = scope["query_string"] and not colour
             is_other_version = "asked_version" in scope or has_version_in_query or file.endswith(_VERSIONED)
             response.headers["Cache-Control"] = NO_CACHE if is_other_version else CACHE_FOR_A_DAY

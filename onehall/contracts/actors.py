@@ -128,8 +128,7 @@ class Actor:
     represents: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        # tokens of previous releases, and RPCs of their gateways, may contain the person's staff roles, department and
-        # hall
+        # such a client never gets the person's staff roles, department or hall, whatever its token says
         if self.is_of_stranger and (self.roles or self.department or self.hall):
             for name, nothing in (("roles", ()), ("department", None), ("hall", None)):
                 object.__setattr__(self, name, nothing)

@@ -81,18 +81,18 @@ UNSEALED = "unsealed"
 
 class ActionNotAllowed(ServiceError):
     """Raised when an action is not possible in the present status. Args: the action, the status, and what the caller
-    may do now. The last one is missing if the RPC takes no `action`, or if the service is of the previous release."""
+    may do now. The last one is missing if the RPC takes no `action`."""
 
 
 class CorrectionAlreadyRequested(ServiceError):
     """Raised when a correction is requested for the second time. It can be requested only once, for everything that is
-    missing. Args: the case number, and what the caller may do now (services of the previous release leave it out)."""
+    missing. Args: the case number, and what the caller may do now."""
 
 
 class CaseChanged(ServiceError):
     """Optimistic locking: raised when somebody else has changed the case since the caller read it. Read it again, then
     decide. Args: the case number, its present version, and what has happened since (`sequence`, `at`, `event` and
-    `actor` of each entry). The last one is missing if the service is of an earlier release."""
+    `actor` of each entry)."""
 
 
 class VersionNeeded(ServiceError):

@@ -57,8 +57,8 @@ DEFAULT_TYPES: Final = (PDF, JPEG, PNG)
 FORM_TYPES: Final = (DOCX, XLSX)
 """The further types that are accepted for a document that is a form."""
 LEGACY_TYPES: Final = (DOC, XLS)
-"""The binary formats of `FORM_TYPES`, which forms accept, too. Responses list them in `legacy_types`, because gateways
-of release 0.4 fail on a name in `types` that they do not know."""
+"""The binary formats of `FORM_TYPES`, which forms accept, too. Responses list them in `legacy_types`, which is part of
+the API since release 0.5."""
 
 PICTURES: Final = (JPEG, PNG)
 ENDINGS_OF_PICTURES: Final = (

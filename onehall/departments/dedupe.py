@@ -118,8 +118,8 @@ class SqliteDedupe:
     def for_queue(self, queue: str) -> Dedupe:
         """Return the part of this file that belongs to a queue.
 
-        Entries that name no queue belong to the first queue that uses the file. So a file that was written by an
-        earlier version of this library is valid, and an earlier version can go on with it.
+        Entries that name no queue belong to the first queue that uses the file. So a file that was written by this
+        library up to release 0.4 is valid, and such a library can go on with it.
         """
         try:
             self._connection.execute("INSERT OR IGNORE INTO first_queue VALUES (1, ?)", (queue,))

@@ -135,7 +135,7 @@ class State:
         # who must reach the folder database/.
         for folder in (self.log, self.broker):
             folder.mkdir(mode=0o700, exist_ok=True)
-            folder.chmod(0o700)  # an earlier version left them open
+            folder.chmod(0o700)  # builds before release 0.1 left them open
 
     def create_socket_folder(self) -> None:
         self.socket_folder.mkdir(mode=0o700, exist_ok=True)
@@ -160,7 +160,7 @@ class State:
         return dict(json.loads(self.ports.read_text())) if self.ports.exists() else {}
 
     def read_settings(self) -> dict[str, str] | None:
-        """Return the settings that the user gave when the platform was started. Return None if an earlier release has
+        """Return the settings that the user gave when the platform was started. Return None if release 0.1 or 0.2 has
         started it, which did not save them."""
         return dict(json.loads(self.settings.read_text())) if self.settings.exists() else None
 

@@ -37,8 +37,8 @@ REASONS = {
     "SmsUnavailable": "away",
     "unanswered": "interrupted",
 }
-"""Maps the first word of a saved error to the reason that is shown. The list also has the words that the first release
-has saved."""
+"""Maps the first word of a saved error to the reason that is shown. The list also has the words that release 0.1 has
+saved."""
 
 _SHOWN_REASONS = (
     *("no-address", "expired", "refused", "deferred", "interrupted", "away", "undelivered"),

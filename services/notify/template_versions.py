@@ -27,7 +27,7 @@ LocalizedText = Mapping[str, Mapping[str, str]]
 """The subject and the body of a message in each language."""
 
 BEFORE: Final = "before"
-"""The version that messages from older releases have, which did not store their texts."""
+"""The version that messages from releases up to 0.2 have, which did not store their texts."""
 
 _OTHER: Final = "other"
 """The name of the general text about a security change. It is used for changes that this release does not know, because

@@ -70,8 +70,7 @@ async def decide_on_evidence(
     except ActionNotAllowed as refusal:
         if len(refusal.args) > 2:
             raise
-        # the service does not name the possible actions for expired evidence, because older gateways would not
-        # understand it
+        # Version skew with 0.5: `cases` cannot name the possible actions for expired evidence (`with_allowed_actions`)
         found = await services.by(actor).call(cases.list_evidence, number, None)
         may: list[str] = next((each["may"] for each in found["items"] if each["document"] == document), [])
         raise ActionNotAllowed(*refusal.args, [each for each in may if each not in NEED_VALID]) from refusal

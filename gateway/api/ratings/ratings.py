@@ -42,7 +42,7 @@ release may still respond, so later arguments are only sent if they have a value
 async def rate_case(services: Services, actor: CasesActor, number: str, opinion: ClosingRatingGiving) -> Response:
     """Rate the closing of a case. It takes the same members as the rating of an encounter."""
     if opinion.model_fields_set <= RatingGiving.model_fields.keys():
-        # clients for the first release send only these members, and expect the responses of that release
+        # clients written for release 0.1 send only these members, and expect the responses of that release
         case = await services.by(actor).call(cases.get_case, number)
         saved = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
         return JSONResponse(saved, status_code=201)

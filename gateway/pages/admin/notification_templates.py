@@ -102,7 +102,7 @@ async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Resp
     url = f"{HERE}/{event}?channel={channel}"
     action = text_in(form, "do")
     if action == "publish":
-        # a page that was opened before an upgrade does not send the version that it has shown
+        # an open page of release 0.2 does not send the version that it has shown
         seen = [_version_in(form, "instead_of") or SHIPPED] if "instead_of" in form else []
         try:
             await page.call(notify.publish_text, event, channel, _version_in(form, "version"), *seen)

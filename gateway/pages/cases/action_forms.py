@@ -219,8 +219,8 @@ def _field(action: str, name: str) -> str:
 
 
 def _read_as(posted: FormData, action: str, name: str) -> str:
-    """Return the name that a field has in this posted form. It usually begins with the action. In a page that was
-    opened before an upgrade, it does not."""
+    """Return the name that a field has in this posted form. It usually begins with the action. In an open page of
+    release 0.2 or older, it does not."""
     is_named_so = any(each.startswith(f"{action}.") for each in posted)
     return f"{action}.{name}" if is_named_so else name
 

@@ -75,7 +75,7 @@ def marker_value(item: Mapping[str, Any]) -> str:
 
 
 def granted_in(posted: FormData) -> dict[str, Any] | None:
-    """Return what was typed into these fields, or `None` for a page that was opened before an upgrade. `cases` checks
+    """Return what was typed into these fields, or `None` for an open page of release 0.3 or older. `cases` checks
     it."""
     if SENT not in posted:
         return None

@@ -40,7 +40,7 @@ async def show_form(page: ThisPage, number: CaseNumberQuery = "", older: str = "
 
 def form_for(page: Page, number: str, older: str, template: str) -> Response:
     """Show the form that asks for the progress code. With `older`, it also asks for the case number, which codes of
-    earlier releases need. A number that is in the page's URL is already filled in."""
+    releases up to 0.2 need. A number that is in the page's URL is already filled in."""
     parsed, error = read_number(page, number)
     return _form(
         page, template, 422 if error else 200, number=parsed, is_older=bool(older or error), number_fault=error
@@ -86,7 +86,7 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
 
 
 def _is_older(code: str) -> bool:
-    """Return whether a text is a progress code of an earlier release. Such a code only works together with the case
+    """Return whether a text is a progress code of releases up to 0.2. Such a code only works together with the case
     number."""
     read = readable_codes.read(code)
     return len(read) == readable_codes.LENGTH and set(read) <= set(readable_codes.ALPHABET)

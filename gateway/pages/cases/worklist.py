@@ -181,8 +181,7 @@ def _capped(count: int) -> str:
 async def show_next_case(
     page: ThisPage, after: Annotated[str, Query(max_length=40)] = "", acted: bool = False
 ) -> Response:
-    """Redirect to the next case without reserving it. Only pages that were opened before an upgrade have a link to this
-    URL."""
+    """Redirect to the next case without reserving it. Only open pages of releases up to 0.2 have a link to this URL."""
     return _redirect_to(await page.call(cases.get_next_work, after, acted), {})
 
 

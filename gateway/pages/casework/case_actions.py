@@ -229,8 +229,8 @@ async def _save_internal_note(page: Page, number: str, posted: FormData) -> Form
 
 
 def _notes_read(posted: FormData) -> tuple[int, ...]:
-    """Return the number of notes that the page has shown, as an argument for `cases`. A page that was opened before an
-    upgrade does not say it."""
+    """Return the number of notes that the page has shown, as an argument for `cases`. An open page of release 0.3 or
+    older does not say it."""
     read = edit_conflicts.revision_in(posted, edit_conflicts.LAST_READ)
     return () if read is None else (read,)
 

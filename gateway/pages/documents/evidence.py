@@ -324,7 +324,7 @@ def _error_code_of(error: ActionNotAllowed | CaseChanged | InvalidInput) -> str:
     if isinstance(error, CaseChanged):
         return "changed"
     if isinstance(error, ActionNotAllowed):
-        return "expired" if error.args[1:] == ("expired",) else "too-late"
+        return "expired" if error.args[1] == "expired" else "too-late"
     if error.faults[0]["pointer"].startswith("/form/"):
         return "unfit"
     error_text = error.faults[0]["rule"].removeprefix("evidence.")

@@ -104,8 +104,7 @@ def save_in(posted: FormData) -> dict[str, Any]:
 
 
 async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
-    """Save all answers of a form. Only pages that were opened before an upgrade still send the whole form to this
-    URL."""
+    """Save all answers of a form. Only open pages of releases up to 0.2 still send the whole form to this URL."""
     item = await item_of(page, draft, posted)
     typed = FilledForm.posted(item, posted, page.translate).content
     await save_draft(page, draft, item["code"], typed, posted)

@@ -107,7 +107,7 @@ async def show_reminder(page: ThisPage, code: str, day: str = "") -> Response:
 
 @router.post("/{code:code}/apply")
 async def begin(page: ThisPage, code: str) -> Response:
-    # a page that was opened before an upgrade also sends the files of the whole form
+    # an open page of release 0.2 or older also sends the files of the whole form
     posted = await save_uploads(page, lambda sent: {"draft": text_in(sent, "idempotency_key")})
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     if BEFORE_DRAFT in posted:

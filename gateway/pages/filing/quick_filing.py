@@ -263,7 +263,7 @@ async def confirm(page: ThisPage, draft: str) -> Response:
             return RedirectResponse(opened.address, 303)
         item = opened.item
         typed = FilledForm.posted(item, posted, page.translate)
-        # a page that was opened before an upgrade does not name its questions
+        # an open page of release 0.3 does not name its questions
         changes = {
             name: typed.content.get(name) for name in changes_in(posted, item, [*posted, *posted.getlist(ASKED)])
         }

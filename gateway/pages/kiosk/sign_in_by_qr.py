@@ -88,8 +88,8 @@ async def _sign_in(page: Page, tokens: dict[str, Any], waiting: dict[str, Any]) 
 
 
 def _onward(waiting: dict[str, Any]) -> str:
-    """Return the URL of the page that the person chose before the sign-in. A cookie from before an upgrade does not
-    name one: then return the first page."""
+    """Return the URL of the page that the person chose before the sign-in. A cookie of releases up to 0.2 does not name
+    one: then return the first page."""
     return str(waiting.get("next", FIRST_PAGE))
 
 

@@ -40,8 +40,7 @@ const within = async (store, mode, ask) => {
 export const lastAccount = () => within("facts", "readonly", (facts) => facts.get("account"));
 
 // A certificate names its holder, so it is deleted when another person uses this device. Certificates are in the store
-// "facts", since pages of an earlier release cannot open a database with a new store, and would lose what is typed
-// there.
+// "facts", since pages that are open already cannot open a database with a new store, and would lose what is typed there.
 const CERTIFICATES = "certificates";
 const saveCertificates = (kept) => within("facts", "readwrite", (facts) => facts.put(kept, CERTIFICATES));
 const otherCertificates = async (number) =>

@@ -143,7 +143,7 @@ class RaterEvent(Event):
 
 
 class RaterAnswered(RaterEvent):
-    """An anonymous rating by this person was answered. Only earlier versions published this event."""
+    """An anonymous rating by this person was answered. Only release 0.2 published this event."""
 
     type = "rater.answered"
 

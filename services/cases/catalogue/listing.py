@@ -37,7 +37,7 @@ HALLS = ServiceReferral(
     site=None,
     page=None,
 )
-"""The result of a search for a hall. It has no `page`, because earlier gateways and API clients know only two."""
+"""The result of a search for a hall. It has no `page`, because API clients written for release 0.4 know only two."""
 
 _MAX_CACHED = 16
 _WITHOUT_QUERY = WeakKeyDictionary[Catalogue, dict[str, Selection]]()

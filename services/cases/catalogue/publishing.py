@@ -87,9 +87,9 @@ def new_versions_of_files(
 def seed(
     session: Session, descriptions: Sequence[dict[str, Any]], at: datetime, *, adds_items: bool = True
 ) -> Published:
-    """Publish shipped items that are newer than the published ones. A replica of an older release changes nothing.
+    """Publish shipped items that are newer than the published ones. A replica that ships older ones changes nothing.
 
-    Without `adds_items`, the items that an earlier release has published get their fixes, and no other one is added.
+    Without `adds_items`, the items that releases up to 0.4 have published get their fixes, and no other one is added.
 
     If a city has published its own version of an item, that one stays: its department, its region or its closing must
     not change with a release.

@@ -1,8 +1,8 @@
 """Withdraws service items, and publishes them again.
 
 Both add a version. That of a withdrawn item has its whole description with `online: false`, so that cases, results and
-evidence go on, also in release 0.4. It counts as the city's own, so neither a release nor an import replaces it. No
-bulletin announces either.
+evidence go on. It counts as the city's own, so neither a release nor an import replaces it. No bulletin announces
+either.
 """
 
 from __future__ import annotations

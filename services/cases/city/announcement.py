@@ -20,8 +20,8 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.city import City
 
 REPEAT_AFTER: Final = timedelta(days=1)
-"""An unchanged city is announced again after this time, in case a service has missed it: a replica of release 0.4
-cannot read the event. It is not sooner, because every event stays in the history."""
+"""An unchanged city is announced again after this time, in case a service has missed it. It is not sooner, because
+every event stays in the history."""
 REPEAT_AT_START_AFTER: Final = timedelta(minutes=1)
 """A restart of `cases` announces the city again, but once for all its replicas."""
 _CHECK_SECONDS: Final = 3_600

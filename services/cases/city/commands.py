@@ -75,6 +75,7 @@ def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> l
         for line in hall.get("lines", ())
         if line not in had.get(hall["code"], ())
     ]
+    # Version skew with 0.5: its replicas keep this off until an upgrade is finished, so ours do, too
     if new and not feature_gates.is_finished(editing.session, "0.5"):
         return [directory_validation.error("halls", code, "lines", "line-upgrade") for code, _ in new]
     return [

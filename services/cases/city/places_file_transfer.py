@@ -1,4 +1,4 @@
-"""Moves a places file into the database, and writes the stored directory as such a file again, for a rollback."""
+"""Moves a places file into the database, and writes the stored directory as such a file again."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def move_in(editing: Editing, file: Path, in_use: InUse, dry_run: bool = False) 
     after: Any = {"departments": stored["departments"]}
     for kind in (kind for kind in KINDS if kind != "departments"):
         known, as_file = directory_diff.by_code(stored, kind), directory_diff.by_code(exported, kind)
-        # an entry that comes back unchanged after a rollback keeps what the file could not hold
+        # an entry that comes back unchanged from an export keeps what the file could not hold
         after[kind] = [
             known[code] if as_file.get(code) == entry else translations.without_derived(entry)
             for code, entry in directory_diff.by_code(read, kind).items()

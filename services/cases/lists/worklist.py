@@ -162,7 +162,7 @@ def _extras_view(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> 
     response = {"counts": counts, "colleagues": officers.views(found["officers"])}
     if tx.actor.has_role(SUPERVISOR):
         counts[ESCALATED] = escalated
-        # gateways of the previous release read the number here
+        # Version skew with 0.5: its gateways show the tab only if this key is there
         response["escalated"] = escalated
     return response
 

@@ -59,7 +59,7 @@ class Position(NamedTuple):
     number: str = ""
 
     def __str__(self) -> str:
-        # the day encodes the group, too: replicas of the previous release read a day and a number here
+        # the day encodes the group, too, so that the cursor is a day and a number like those of other lists
         day = self.due_on or _NO_DEADLINE
         return f"{day.replace(year=day.year + self.turn * _YEARS).isoformat()} {self.number}"
 
@@ -69,7 +69,7 @@ def read(key: str | None) -> Position:
     if key is None:
         return Position()
     day_text, _, number = key.partition(" ")
-    # the previous release leaves out the day of a case without a deadline
+    # links of releases up to 0.3 leave out the day of a case without a deadline
     day = date.fromisoformat(day_text) if day_text else _NO_DEADLINE
     turn = min(max((day.year - _FIRST_YEAR) // _YEARS, TODAY), WAITING)
     day = day.replace(year=day.year - turn * _YEARS)

@@ -1,6 +1,6 @@
 """The tables of encounters, the times when somebody was served, and of the ratings that people gave under their names.
 
-Ratings of closed cases are rows of `ratings`, where they have been since the first release. All others are rows of
+Ratings of closed cases are rows of `ratings`, where they have been since release 0.1. All others are rows of
 `encounter_ratings`.
 """
 
@@ -26,7 +26,7 @@ _VALUES: Final = (
     ":number, :sequence, :event, :item, :department, :region, :kind, :applicant, :channel, :hall, :at, :kept_at"
 )
 
-# events of the first release do not have the hall, so take it from the case that is shown
+# events of release 0.1 do not have the hall, so take it from the case that is shown
 _CLAIM = text(
     f"""
     INSERT INTO encounters ({_COLUMNS}, is_rated) VALUES ({_VALUES}, true)

@@ -14,15 +14,15 @@ from services.rating.statistics.views import ranked, released_view, row_view
 from services.rating.transaction import Transaction
 
 RELEASED: Final = frozenset({"item", "department"})
-"""The filters that the first release knew. A request that has only these gets no error for an unknown department, but a
+"""The filters that release 0.1 knew. A request that has only these gets no error for an unknown department, but a
 response without statistics."""
 
 
 def get_statistics(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str, Any]:
-    """Return the public statistics twice: in the format of the first release, and in `figures` as pages show them.
+    """Return the public statistics twice: in the format of release 0.1, and in `figures` as pages show them.
 
     Both come from the same snapshot. Raise `InvalidInput` for a filter value without statistics, unless the request has
-    only the filters of the first release.
+    only the filters of release 0.1.
     """
     released = get_released(tx, filters.get("item"), filters.get("department"))
     statistics = get_figures(tx, filters)
@@ -33,8 +33,8 @@ def get_statistics(tx: Transaction, filters: Mapping[str, str | None]) -> dict[s
 
 
 def get_released(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
-    """Return the public statistics in the format of the first release, from the counts of the current snapshot. Items
-    with too few ratings are left out, like those without any."""
+    """Return the public statistics in the format of release 0.1, from the counts of the current snapshot. Items with
+    too few ratings are left out, like those without any."""
     if not all(domain.is_name(name) for name in (item, department) if name is not None):
         return {"items": [], "next": None}
     counts = store.count_items(tx.session, item or None, department or None)

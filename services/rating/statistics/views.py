@@ -47,8 +47,8 @@ def row_view(row: Row[Any], columns: Sequence[str], hiding: Suppression) -> dict
 
 
 def released_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, Any]:
-    """Return the statistics of one service item in the format of the first release. They hide what the other statistics
-    in the same response hide: such a number is None."""
+    """Return the statistics of one service item in the format of release 0.1. They hide what the other statistics in
+    the same response hide: such a number is None."""
     if hiding.smallest == 1:
         average: float | None = statistics.average
         good_rate: float | None = statistics.good_rate

@@ -42,6 +42,7 @@ def ask_applicant(tx: Transaction, number: str, text: object, idempotency_key: s
         return
     if sum(entry.event == QuestionAsked.type for entry in thread) >= MAX_QUESTIONS:
         raise _invalid("maxQuestions", MAX_QUESTIONS)
+    # Version skew with 0.5: its replicas keep this off until an upgrade is finished, so ours do, too
     if not feature_gates.is_finished(tx.session, "0.5"):
         raise _invalid("questionsAfterUpgrade", True)
     add_history_entry(tx, replace(case, question=states.ASKED), QuestionAsked, tx.actor.as_staff(role), question)

@@ -180,7 +180,7 @@ def expire(tx: Transaction, due: Due) -> None:
         return
     found = next((each for each in _open(tx, case) if each.id == due.key), None)
     if found is None or case.status in states.ENDED:
-        # a replica of the previous release may have ended the case, which does not know the question
+        # release 0.3 may have ended the case without ending its questions
         follow(tx, case)
         return
     store.end(tx.session, found, MISSED, tx.now, None, None)

@@ -1,8 +1,8 @@
 """The codes and links for the progress of a case. They are computed with a key, so none is stored.
 
 A code has ten characters, made by format-preserving encryption. With the key the platform computes the case number from
-it, so nobody has to type the number. Renewing a code raises the number of renewals that it contains. Codes of previous
-releases have twelve characters, and need the case number.
+it, so nobody has to type the number. Renewing a code raises the number of renewals that it contains. Codes of releases
+up to 0.2 have twelve characters, and need the case number.
 
 A link is for emails. It shows the same progress as a code, but only for some time, and cannot be used for anything
 else.
@@ -147,7 +147,7 @@ def _decode_index(index: int) -> Decoded:
 
 
 def _legacy_code(key: bytes, number: str, renewals: int) -> str:
-    """Return the code of a case as previous releases made it: 59 of the 256 bits of a hash, as characters of the
+    """Return the code of a case as releases up to 0.2 made it: 59 of the 256 bits of a hash, as characters of the
     alphabet."""
     message = f"{number}\0{renewals}".encode("utf-8", "surrogatepass")
     return _characters(int.from_bytes(hmac.digest(key, message, "sha256"), "big"), readable_codes.LENGTH)

@@ -49,9 +49,9 @@ def backfill_hashes(
 ) -> int:
     """Read the answers of cases that have no hashes yet, or not by today's rules. Return how many cases these were.
 
-    There are such cases after an upgrade, while replicas of the previous release still file, and after an item was
-    published that names other answers. Each transaction reads a few cases, the newest ones first, so that nobody waits
-    for it. `keys` are the ids of the keys whose hashes are accepted; the default is all known keys.
+    Releases up to 0.3 have stored such cases, and there are more after an item was published that names other answers.
+    Each transaction reads a few cases, the newest ones first, so that nobody waits for it. `keys` are the ids of the
+    keys whose hashes are accepted; the default is all known keys.
 
     `read` records how far this process has read before. With it, only newer cases and corrected ones are checked, since
     checking a million cases takes seconds.

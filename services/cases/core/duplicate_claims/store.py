@@ -56,7 +56,7 @@ _SAVE: Final = Prepared(
     """,
 )
 _LOCK_BACKFILL: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('counted answers', 0))")
-# `made_by` is empty if a replica of the previous release has corrected the form since
+# a trigger empties `made_by` when the form changes, and release 0.3 has left it so
 _NEXT: Final = text(
     """
     SELECT number, status, EXISTS (

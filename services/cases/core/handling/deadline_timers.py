@@ -25,8 +25,8 @@ from services.cases.rules.workflow.states import OPEN
 
 CLOCK: Final = "case-clock"
 RECOUNT: Final = "case-recount"
-"""The name of scheduled events for cases whose deadlines the previous release has calculated. The migration that
-brought them schedules them, and so does a trigger while replicas of that release still run."""
+"""The name of scheduled events for cases whose deadlines releases up to 0.3 have calculated. Migration 0056 schedules
+them."""
 _SINCE: Final = "since"
 
 
@@ -116,7 +116,7 @@ def follow_region(tx: Transaction, change: Change) -> Change:
 
 
 def recount_from_history(tx: Transaction, due: Due) -> None:
-    """Recalculate the deadlines of an open case from its history, because the previous release has calculated them."""
+    """Recalculate the deadlines of an open case from its history, because a release up to 0.3 has calculated them."""
     case = lock_or_reschedule(tx, due.key, RECOUNT, due)
     if case is None or case.status not in OPEN:
         return

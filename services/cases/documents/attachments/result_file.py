@@ -3,7 +3,7 @@
 It is an attachment under a reserved document code, so it is checked and stored like all others, and no list of
 documents shows it. It is pending until the approval, and immutable afterwards.
 
-Applicants never learn its id, because release 0.4 serves any attachment by its id to all who may see the case.
+Applicants never learn its id.
 """
 
 from __future__ import annotations
@@ -45,8 +45,8 @@ def lock_to_change(tx: Transaction, number: str) -> Case:
 
 
 def pending_in(files: Iterable[Attachment]) -> list[Attachment]:
-    """Return the complete files that wait for an approval. The last one counts: there are several only if a replica of
-    release 0.4 has received one."""
+    """Return the complete files that wait for an approval. The last one counts: there are several only if release 0.4
+    has stored one."""
     return [each for each in files if each.document == RESULT_DOCUMENT and each.status != domain.UPLOADING]
 
 

@@ -28,8 +28,7 @@ def is_unsent(file: str) -> str:
     """Return a condition in SQL: the file belongs to an answer that the applicant has not submitted yet. `file` is the
     name of the table of attachments in the statement.
 
-    The history decides this, and not a column that a correction would have to change: replicas of the previous release
-    take corrections, too.
+    The history decides this, and not a column that a correction would have to change.
     """
     return (
         f"({file}.answers IS NOT NULL AND NOT EXISTS (SELECT FROM case_history AS entry"

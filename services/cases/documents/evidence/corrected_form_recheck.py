@@ -1,6 +1,6 @@
-"""Rechecks the evidence of cases whose form was corrected, by this release or an earlier one.
+"""Rechecks the evidence of cases whose form was corrected.
 
-Earlier releases kept evidence that was found by previous answers, which may be somebody else's document. While a case
+Releases up to 0.3 kept evidence that was found by previous answers, which may be somebody else's document. While a case
 is open, such evidence ends here, and the applicant can consent again. If the case is decided, the decision may rest on
 it: `onehall doctor` then lists the case until somebody has reviewed it.
 """

@@ -50,8 +50,7 @@ def is_outdated(source: Source | None, form: Mapping[str, Any], content: Content
 
 
 def require_fitting(act: str, source: Source | None, form: Mapping[str, Any], content: Content) -> None:
-    """Raise `ActionNotAllowed` for evidence that a replica of the previous release has kept although the form was
-    corrected."""
+    """Raise `ActionNotAllowed` for evidence that a release up to 0.3 has kept although the form was corrected."""
     if is_outdated(source, form, content):
         raise ActionNotAllowed(act, "changed")
 

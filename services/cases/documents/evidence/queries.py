@@ -62,7 +62,7 @@ def with_allowed_actions(tx: Transaction, number: str, document: str) -> Iterato
     except ActionNotAllowed as refusal:
         act, status = refusal.args
         if status == EXPIRED:
-            # pages of the previous release recognise this error by its missing third argument
+            # Version skew with 0.5: its pages recognise this error by its missing third argument
             raise
         may = {each["document"]: each["may"] for each in list_of_case(tx, number)}.get(document, ())
         raise ActionNotAllowed(act, status, [each for each in may if each != act]) from refusal
@@ -84,7 +84,7 @@ def evidence_of(
     there = {
         each.document: (each, content)
         for each, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
-        # a replica of the previous release may have kept somebody else's document when the form was corrected
+        # releases up to 0.3 may have kept somebody else's document when the form was corrected
         if not (is_open and invalidation_on_form_change.is_outdated(sources.get(each.document), form, content))
     }
     reasons = (

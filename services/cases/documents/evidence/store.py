@@ -173,7 +173,7 @@ def save_content(session: Session, cipher: DataCipher, evidence_id: str, content
     """Save the encrypted content of evidence. If `content` is None, delete what was saved."""
     encrypted = None
     if content is not None:
-        # unset values are left out, because a replica of the previous release does not know new names
+        # unset values are left out, because a replica cannot read a name that it does not know
         payload = {name: value for name, value in asdict(content).items() if value is not None}
         encrypted = cipher.encrypt(json.dumps(payload, ensure_ascii=False).encode(), evidence_id.encode())
     session.execute(_SAVE_CONTENT, {"id": evidence_id, "content": encrypted})

@@ -1,4 +1,4 @@
-"""Backfill: reads each approval of a previous release once. It makes the result findable by its numbers, and records
+"""Backfill: reads each approval of releases up to 0.4 once. It makes the result findable by its numbers, and records
 what an officer has to review: `onehall doctor` lists these. It also compares the stored results of an item again when
 one of its fields becomes unique. No result is changed."""
 

@@ -25,9 +25,9 @@ POINTER: Final = "/granted"
 def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Details) -> Mapping[str, Any]:
     """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
 
-    Clients of previous releases approve without these values and without the photo. A caller that sends `granted`, even
-    an empty one, must provide all required values and the photo. So must every caller if the item's result has to be
-    `complete`. A department's own system always needs the values.
+    Clients written for releases up to 0.3 approve without these values and without the photo. A caller that sends
+    `granted`, even an empty one, must provide all required values and the photo. So must every caller if the item's
+    result has to be `complete`. A department's own system always needs the values.
     """
     is_by_system = tx.actor.program is not None
     is_whole = details.granted is not None or bool(item.description.get("result", {}).get("complete"))

@@ -1,4 +1,4 @@
-"""Backfill: saves the name of its authority with each result of a previous release, so that the result keeps this name
+"""Backfill: saves the name of its authority with each result of releases up to 0.4, so that the result keeps this name
 when the directory changes."""
 
 from __future__ import annotations

@@ -53,7 +53,7 @@ _FIND: Final = text(
     SELECT number FROM found ORDER BY number DESC LIMIT :most
     """
 )
-# results of a previous release have no hashes for a while, but the numbers of their series are in `case_references`
+# results of releases up to 0.4 have no hashes for a while, but the numbers of their series are in `case_references`
 _SAME: Final = text(
     """
     SELECT CAST(same.id AS text) FROM unnest(CAST(:hashes AS text[])) AS asked (hash), LATERAL (

@@ -65,7 +65,7 @@ class ResultEntrypoints(CasesBase):
 
     @timer(interval=10)
     def read_older_results(self) -> bool:
-        """Read the results of previous releases, whose replicas also decide cases during an upgrade."""
+        """Read the results that releases up to 0.4 have stored."""
         return backfill.backfill_older(self.transaction) | issuer_backfill.name_older(self.transaction)
 
     @timer(interval=300, wakes_on="catalogue_revision")

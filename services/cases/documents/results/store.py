@@ -34,7 +34,7 @@ _COLUMNS = ", ".join(
         "(SELECT region FROM cases WHERE cases.number = results.number) AS region",
     )
 )
-# replicas of the previous release do not write `replaced_by`: there a certificate ends when the next one is issued
+# releases up to 0.3 did not write `replaced_by`: there a certificate ends when the next one is issued
 _REPLACED_BY = """
     coalesce(r.replaced_by, (
         SELECT next.id FROM results next

@@ -126,7 +126,7 @@ def verified_view(
         "fields": _fields(content, item, is_public=True),
         "holder": _company_name(result, content, item) or masked(content.named),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
-        # a gateway of the previous release reads this field
+        # the API has had this member since release 0.1
         "end_reason": None,
         **_company_view(result, content, item),
     }

@@ -166,8 +166,8 @@ def delete(session: Session, draft_id: str, applicant: str, item: str | None = N
 
 def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
     entries = {name: asdict(entry) for name, entry in draft.entries.items()}
-    # sources and pages are saved beside the entries, because a replica of the previous release cannot read an entry
-    # with a new field
+    # sources and pages are saved beside the entries, because a replica cannot read an entry with a field that it does
+    # not know
     sources = {name: source for name, entry in entries.items() if (source := entry.pop("source"))}
     pages = {name: {each: entry.pop(each) for each in _OF_PAGE} for name, entry in entries.items()}
     content = json.dumps(

@@ -32,6 +32,7 @@ from services.cases.item_editing.review.queries import list_actions, require_rea
 from services.cases.rules.validation import field_error, require_text
 
 PUBLISH: Final = "item.publish"
+# Version skew with 0.5: its replicas keep these notices off until an upgrade is finished, so ours do, too
 _RELEASE: Final = "0.5"
 """The release that has brought `ItemReviewEnded`."""
 _STATUSES: Final = {"submit": ("draft",), "approve": ("submitted",)}

@@ -69,7 +69,7 @@ _COUNTED: Final = """
                 SELECT coalesce(sum(DISTINCT CASE details ->> 'limit' WHEN 'statutory' THEN 2 ELSE 1 END), 0)
                 FROM case_history late WHERE late.number = h.number AND late.event = 'case.overdue'
                 AND late.sequence > h.sequence AND late.sequence < happened.sequence
-                -- the former release also called cases overdue that waited for their applicant, and a limit that moved
+                -- releases up to 0.3 also called cases overdue that waited for their applicant, and a limit that moved
                 -- later had not passed. Before the acceptance, the promised limit is that of the acceptance
                 AND (
                     SELECT event FROM case_history turn WHERE turn.number = h.number AND turn.sequence < late.sequence

@@ -28,8 +28,7 @@ class Missing:
     reason: str | None = None
 
     def to_dict(self) -> dict[str, str]:
-        """Return what was asked for, without the reason. The history stores the reasons separately, because replicas of
-        the previous release cannot read a `Missing` with an unknown field."""
+        """Return what was asked for, without the reason. The history stores the reasons separately."""
         named = {"document": self.document, "field": self.field, "text": self.text}
         return {name: value for name, value in named.items() if value}
 

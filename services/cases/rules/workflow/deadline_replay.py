@@ -1,7 +1,7 @@
 """Recalculates the deadlines of a case by replaying its history.
 
-The previous release counted time in which the applicant was awaited, and could leave less than one whole working day.
-So some open cases had a wrong last day. This module uses no clock and no database.
+Releases up to 0.3 counted time in which the applicant was awaited, and could leave less than one whole working day. So
+some open cases had a wrong last day. This module uses no clock and no database.
 """
 
 from __future__ import annotations

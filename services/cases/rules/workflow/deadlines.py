@@ -262,8 +262,8 @@ def _last_before(case: Case, level: int, calendar: Calendar, rules: Rules) -> da
 def _runs(case: Case) -> bool:
     """Return whether the clock runs.
 
-    Replicas of the previous release also start it for a provisional acceptance, until the case is recalculated
-    (`deadline_replay`).
+    Releases up to 0.3 also started it for a provisional acceptance. Such a case keeps `clock_from` until it is
+    recalculated (`deadline_replay`).
     """
     return case.clock_from is not None and case.status in RUNNING
 

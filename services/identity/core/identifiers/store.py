@@ -227,7 +227,7 @@ def reencrypt(
 
 
 def encrypt_plain_emails(session: Session, vault: Vault, limit: int) -> int:
-    """Encrypt a batch of email addresses that an earlier release stored as plaintext, and return how many there
+    """Encrypt a batch of email addresses that builds before release 0.1 stored as plaintext, and return how many there
     were."""
     account = identity_tables.accounts.c
     plain = select(account.subject, account.email).where(account.email.is_not(None)).limit(limit)
@@ -284,7 +284,7 @@ def _account_of(subject: str) -> Any:
 
 
 def _get_plain_mail(session: Session, subject: str) -> str | None:
-    """Return the email address that an earlier release stored as plaintext in the table of accounts.
+    """Return the email address that builds before release 0.1 stored as plaintext in the table of accounts.
     `encrypt_plain_emails` encrypts these addresses and moves them to the table of identifiers."""
     account = identity_tables.accounts.c
     return session.execute(select(account.email).where(account.subject == subject)).scalar()

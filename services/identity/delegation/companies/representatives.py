@@ -28,7 +28,8 @@ from services.identity.delegation.companies.domain import (
 
 
 def require_enabled(tx: Transaction) -> None:
-    """Raise `ActionNotAllowed` during an upgrade. Everything else needs a company, so only its creation is gated."""
+    """Raise `ActionNotAllowed` until `onehall upgrade finish` has run. Everything else needs a company, so only its
+    creation is gated."""
     if not feature_gates.is_finished(tx.session, RELEASE):
         raise ActionNotAllowed("add_company", "upgrading")
 

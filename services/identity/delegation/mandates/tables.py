@@ -25,7 +25,7 @@ mandates = Table(
     Column("ended_at", Moment),
     Column("ended_by", Text),
     Column("confirmed_by", Text),  # the clerk who has confirmed the mandate
-    # the client with which it was given. Null if an earlier release has saved it
+    # the client with which it was given. Null if a release up to 0.3 has saved it
     Column("client", Text),
     Index("mandates_of_principal", "principal", "created_at"),
     Index("mandates_of_agent", "agent", "created_at"),

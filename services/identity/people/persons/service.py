@@ -42,7 +42,7 @@ from services.identity.people.persons.registry_client import Registry, open_regi
 from services.identity.settings import IdentitySettings
 
 _PLAIN_EMAIL_BATCH = 500
-"""How many email addresses that an earlier release stored as plaintext are encrypted at a time."""
+"""How many email addresses that builds before release 0.1 stored as plaintext are encrypted at a time."""
 
 
 class PersonEntrypoints(IdentityBase):
@@ -135,8 +135,8 @@ class PersonEntrypoints(IdentityBase):
 
     @timer(interval=60)
     def seal_plain_mails(self) -> None:
-        """Encrypt email addresses that an earlier release stored as plaintext. When none are left, this takes almost no
-        time."""
+        """Encrypt email addresses that builds before release 0.1 stored as plaintext. When none are left, this takes
+        almost no time."""
         with self._transaction() as tx:
             persons.encrypt_plain_emails(tx.session, tx.keys.vault, _PLAIN_EMAIL_BATCH)
 
