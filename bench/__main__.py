@@ -105,9 +105,8 @@ def report_rules(table: Table, state: Path) -> None:
 def report_start(table: Table, state: Path) -> None:
     def results() -> Iterator[Result]:
         with fresh(state / "bench", PORT) as platform:
-            measured = startup_and_idle.measure(platform)
-        yield Result("make up on a machine that is set up", f"{measured.start:.1f} s", "12 s")
-        yield Result("the same for the first time, which makes the databases", f"{measured.first_start:.1f} s")
+            yield from start_results(platform)
+            measured = startup_and_idle.measure_idle(platform)
         yield Result("the idle platform's CPU, of one core", f"{measured.cpu:.1%}", "5 %")
         yield Result("of that: notify and what sends its messages", f"{measured.notify_cpu:.1%}", "0.3 %")
         yield Result("the idle platform's memory", f"{measured.memory:,.0f} MB", "1,000 MB")
@@ -134,6 +133,15 @@ def report_platform(table: Table, state: Path) -> None:
         table.fill("commit to ten subscribers", 600, lambda: subscriber_results(platform))
         table.fill("commit to department, another far behind", 1200, lambda: backlog_results(platform))
         table.fill("webhooks", 900, lambda: webhook_results(platform, ca))
+
+
+def report_figures(table: Table, state: Path) -> None:
+    """Measure the figures of docs/operate/figures.md."""
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("start", 900, lambda: start_results(platform))
+        table.fill("capacity", 600, lambda: capacity_results(platform))
+        table.fill("commit to department", 600, lambda: latency_results(platform))
+        table.fill("import", 900, lambda: many_guides.measure_import(platform))
 
 
 def report_scale(table: Table, state: Path, cases: int = large_database.MANY) -> None:
@@ -214,6 +222,12 @@ def start_servers(platform: Platform) -> tuple[Result, ...]:
 def start_all(platform: Platform) -> tuple[Result, ...]:
     platform.up()
     return ()
+
+
+def start_results(platform: Platform) -> Iterator[Result]:
+    first, later = startup_and_idle.measure_starts(platform)
+    yield Result("make up on a machine that is set up", f"{later:.1f} s", "12 s")
+    yield Result("the same for the first time, which makes the databases", f"{first:.1f} s")
 
 
 def relay_results(platform: Platform) -> Iterator[Result]:
@@ -367,14 +381,15 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "guides": report_guides,
     "ratings": report_ratings,
     "hall": report_hall,
+    "figures": report_figures,
     "cost": report_cost,
     "size": report_size,
     "released": partial(report_released, port=PORT),
 }
 
-ON_REQUEST = {"cost", "size", "released"}
-"""The parts that are measured only if they are named. `cost` shows where time goes, `size` is for `onehall size`, and
-`released` takes hours."""
+ON_REQUEST = {"figures", "cost", "size", "released"}
+"""The parts that are measured only if they are named. `figures` is a short selection, `cost` shows where time goes,
+`size` is for `onehall size`, and `released` takes hours."""
 
 
 if __name__ == "__main__":

@@ -99,6 +99,19 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
     yield Result("memory of cases with six districts, more", f"{_memory(city) - baseline:.0f} MB", "150 MB")
 
 
+def measure_import(platform: Platform) -> Iterator[Result]:
+    """Time the import of a generated list on an otherwise idle platform, until the API lists all its guides."""
+    guides = platform.state.folder / "guides.csv"
+    guides.write_bytes(guide_list.generate())
+    database = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
+    before = _total(platform)
+    begun = time.monotonic()
+    _import(platform, guides)
+    _wait_for_catalogue(platform, database)
+    seconds = time.monotonic() - begun
+    yield Result(f"import of {_total(platform) - before:,} guides", f"{seconds:.0f} s", "60 s")
+
+
 def _import(platform: Platform, guides: Path) -> None:
     command = [sys.executable, "-m", "cli", "catalogue", "import", str(guides)]
     done = subprocess.run(command, env=os.environ | platform.environment, capture_output=True, text=True, check=False)

@@ -21,31 +21,33 @@ SECONDS = 30
 
 @dataclass(frozen=True, slots=True)
 class Measured:
-    """The results. `first_start` and `start` are in seconds, and only the first start creates the databases.
+    """What the idle platform needs.
 
     `cpu` is the share of one core that all processes use, and `notify_cpu` the share that the service `notify` uses.
     `memory` is in megabytes.
     """
 
-    first_start: float
-    start: float
     cpu: float
     notify_cpu: float
     memory: float
 
 
-def measure(platform: Platform) -> Measured:
-    """Measure two starts of the platform, and then what it needs while nobody uses it.
+def measure_starts(platform: Platform) -> tuple[float, float]:
+    """Return the seconds of the first start, which creates the databases, and of the second.
 
     `platform` must be new: everything that it needs is installed, but it has never run.
     """
     first_start = _start(platform)
     platform.down()
-    start = _start(platform)
+    return first_start, _start(platform)
+
+
+def measure_idle(platform: Platform) -> Measured:
+    """Measure what a platform that has just started needs while nobody uses it."""
     time.sleep(SETTLING)
     running = processes(platform.state)
     cpu, notify_cpu = cpu_shares([running, [each for each in running if _is_of_notify(each)]], SECONDS)
-    return Measured(first_start, start, cpu, notify_cpu, memory(platform.state))
+    return Measured(cpu, notify_cpu, memory(platform.state))
 
 
 def cpu_shares(groups: list[list[psutil.Process]], seconds: float) -> list[float]:
