@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import argparse
 import os
-from collections.abc import Iterator
+from base64 import b64encode
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from io import BytesIO
@@ -13,9 +15,12 @@ from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from cli.demo.stories import ITEM
+from services.identity.demo import PARTICULARS
+from tests.support.browsers.kiosks import at_kiosk
 from tests.support.browsers.shared_browser import ARGUMENTS, CHROMIUM
 from tests.support.checks.accessibility import PHONE, WIDE
-from tests.support.e2e.pages import sign_in, speak
+from tests.support.e2e.counter import at_counter
+from tests.support.e2e.pages import open_signed_in, sign_in, speak, visiting
 from tests.support.factories.demo_users import People
 from tests.support.repository import ROOT
 from tests.support.servers.command_line import run_command
@@ -58,16 +63,57 @@ SCREENSHOTS = (
     Screenshot("item-editor", f"/department/items/{ITEM}/questions", "editor", language="zh-Hans"),
 )
 
+FOUR_CHANNELS = "four-channels"
+COLLAGE_STYLE = """
+    body { display: inline-grid; grid-template-columns: auto auto; gap: 20px 32px; margin: 0; padding: 24px 32px 32px;
+           background: #e4e9f0; font: bold 26px/2 "Noto Sans CJK SC", sans-serif; text-align: center }
+    img { display: block; height: 600px; margin: auto; border: 4px solid #263241; border-radius: 12px }
+"""
 
-def take(browser: Browser, base: str, numbers: dict[str, str]) -> None:
+
+def take_four_channels(browser: Browser, base: str, number: str) -> None:
+    """Save one picture of the same citizen's business in each channel."""
+    screens = {}
+    with visiting(browser, base, "en") as page:
+        open_signed_in(page, f"/cases/{number}")
+        screens["Web 网站"] = _capture(page)
+    with visiting(browser, base, "zh-Hans") as page:
+        page.set_viewport_size(PHONE)
+        open_signed_in(page, "/app/cases")
+        screens["App 手机应用"] = _capture(page)
+    with at_counter(browser, base, "zh-Hans") as clerk:
+        clerk.read(str(PARTICULARS["citizen"].id_number))
+        screens["Counter 窗口"] = _capture(clerk.page)
+    with at_kiosk(browser, base, "citizen", "zh-Hans") as page:
+        page.goto("/kiosk/cases")
+        screens["Kiosk 自助机"] = _capture(page)
+
+    cells = "".join(
+        f'<div>{label}<img src="data:image/png;base64,{b64encode(png).decode()}"></div>'
+        for label, png in screens.items()
+    )
+    with browser.new_page(viewport={"width": 1400, "height": 1400}) as page:
+        page.set_content(f"<!doctype html><style>{COLLAGE_STYLE}</style>{cells}")
+        _save(page.locator("body").screenshot(), FOLDER / f"{FOUR_CHANNELS}.png")
+
+
+def _capture(page: Page) -> bytes:
+    page.wait_for_load_state("networkidle")
+    return page.screenshot()
+
+
+def take(browser: Browser, base: str, numbers: dict[str, str], names: Collection[str]) -> None:
     for picture in SCREENSHOTS:
+        if picture.name not in names:
+            continue
         with _visiting(browser, base, picture) as page:
             if picture.username:
                 page.goto("/login/start")
                 sign_in(page, picture.username)
             page.goto(picture.path.format(**numbers))
-            page.wait_for_load_state("networkidle")
-            _save(page.screenshot(), FOLDER / f"{picture.name}.png")
+            _save(_capture(page), FOLDER / f"{picture.name}.png")
+    if FOUR_CHANNELS in names:
+        take_four_channels(browser, base, numbers["rated"])
 
 
 @contextmanager
@@ -124,6 +170,12 @@ def fill_lists(people: People) -> None:
 
 
 def main() -> None:
+    known = [FOUR_CHANNELS, *(picture.name for picture in SCREENSHOTS)]
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", default=known, help=f"only these pictures: {', '.join(known)}")
+    names = parser.parse_args().names
+    if unknown := set(names) - set(known):
+        parser.error(f"no such picture: {', '.join(sorted(unknown))}; --help lists them")
     with (
         fresh(Path(os.environ.get("ONEHALL_STATE", "var")) / "pictures", PORT) as platform,
         sync_playwright() as driver,
@@ -135,7 +187,7 @@ def main() -> None:
         people.leave()
         run_command(platform.environment, "demo", "year")
         browser = driver.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
-        take(browser, platform.environment["ONEHALL_BASE_URL"], numbers)
+        take(browser, platform.environment["ONEHALL_BASE_URL"], numbers, names)
         browser.close()
 
 
