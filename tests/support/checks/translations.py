@@ -13,6 +13,7 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 COMMENT = re.compile(r"(^|\s)(#|--)\s.*$")
+DIAGRAM_LABEL = re.compile(r'"[^"]*"')
 ROWS = ("tr_open", "list_item_open")
 WORDS = (
     "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen"
@@ -60,7 +61,11 @@ def sections(page: str) -> list[Section]:
         if before and before.type == "heading_open":
             found.append(Section(before.tag, token.content))
         elif token.type in ("fence", "code_block"):
-            lines = (COMMENT.sub("", line).strip() for line in token.content.splitlines())
+            code = token.content
+            if token.info == "mermaid":
+                # a diagram's labels are translated, but its nodes and arrows must stay
+                code = DIAGRAM_LABEL.sub("", code)
+            lines = (COMMENT.sub("", line).strip() for line in code.splitlines())
             found[-1].add("line of code", *filter(None, lines))
         elif token.type in ROWS:
             found[-1].add("row or entry", token.tag)

@@ -1,17 +1,30 @@
-"""Paths that alerts and commands of released versions print still lead to their page."""
+"""The manual's index leads from the paths that alerts and commands of released versions print to their pages."""
 
 from __future__ import annotations
 
-import pytest
+import re
 
-from tests.support.checks.markdown import LINK, MOVED_PAGES
 from tests.support.repository import ROOT
 
+MOVED_PAGES = {
+    "backup.md",
+    "broker.md",
+    "case-system.md",
+    "departments-javascript.md",
+    "departments.md",
+    "install.md",
+    "keys.md",
+    "monitoring.md",
+    "operations.md",
+    "planning.md",
+    "runbook.md",
+    "time-limits.md",
+}
 
-@pytest.mark.parametrize("name", MOVED_PAGES)
-def test_a_moved_page_links_to_its_new_location(name: str) -> None:
-    stub = ROOT / name
-    targets = LINK.findall(stub.read_text())
-    assert targets
-    for target in targets:
-        assert (stub.parent / target).read_text().startswith("# ")
+
+def test_the_index_links_each_moved_page_to_its_new_location() -> None:
+    index = ROOT / "docs/README.md"
+    targets = dict(re.findall(r"^\| `docs/(.+?)` \| \[.+?\]\((.+?)\)", index.read_text(), re.MULTILINE))
+    assert set(targets) == MOVED_PAGES
+    for target in targets.values():
+        assert (index.parent / target).read_text().startswith("# ")

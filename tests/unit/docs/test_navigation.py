@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 
 from gateway.i18n import CATALOGUES
-from tests.support.checks.markdown import FENCED, LINK, MOVED_PAGES, files
+from tests.support.checks.markdown import FENCED, LINK, files
 from tests.support.repository import ROOT
 
 BUTTONS = ("item.apply", "action.accept_and_approve")
@@ -29,7 +29,7 @@ def original(page: str) -> str:
 def test_every_page_is_two_clicks_away(readme: str) -> None:
     first = linked_from(readme)
     found = first.union(*map(linked_from, first))
-    assert set(map(original, files("docs/*.md"))) - set(map(original, found)) == set(MOVED_PAGES)
+    assert set(map(original, files("docs/*.md"))) - set(map(original, found)) == set()
 
 
 def test_a_chinese_page_leads_to_chinese_pages() -> None:

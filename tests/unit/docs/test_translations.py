@@ -79,3 +79,10 @@ def test_difference_between_translation_and_original_is_reported(old: str, new: 
     assert old in PAGE
     (difference,) = differences(PAGE, PAGE.replace(old, new))
     assert named in difference
+
+
+def test_a_diagram_may_differ_in_its_labels_only() -> None:
+    diagram = '```mermaid\nflowchart LR\n  hall["counter"] --> gateway\n```\n'
+    assert list(differences(diagram, diagram.replace("counter", "窗口"))) == []
+    (difference,) = differences(diagram, diagram.replace("gateway", "broker"))
+    assert "line of code" in difference

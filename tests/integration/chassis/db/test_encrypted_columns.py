@@ -114,7 +114,7 @@ def test_every_binary_column_is_reencrypted_or_exempt_for_a_reason(service, requ
     covered = {column.name for column in COVERED.get(service, ())}
     assert covered.isdisjoint(EXEMPT[service])
     assert found - covered - set(EXEMPT[service]) == set(), (
-        "if the column is encrypted, follow 'An encrypted column' in CONTRIBUTING.md"
+        "if the column is encrypted, follow docs/develop/recipes/services.md#an-encrypted-column"
     )
     assert covered | set(EXEMPT[service]) <= found, "there is no such column"
 
