@@ -16,7 +16,7 @@ from python_multipart.multipart import parse_options_header
 from starlette.datastructures import FormData
 from starlette.responses import HTMLResponse, Response
 
-from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
+from gateway.auth.channels import APP_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import (
     ACTING_COOKIES,
     CHOSEN,
@@ -56,7 +56,7 @@ from gateway.web.layout.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.layout.navigation import Link, guide_at, work_of
 from gateway.web.layout.sidebar import Sidebar, sidebar_of
 from gateway.web.pending_preferences import pending_of
-from gateway.web.phone_upload_tokens import code_for
+from gateway.web.phone_upload_tokens import PhoneCode, code_for
 from gateway.web.redirects import page_of
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
@@ -179,7 +179,8 @@ class Page:
         return oneself if self.acts_for_person else self.actor
 
     async def count_unread(self) -> None:
-        await unread_badge.count(self)
+        if self.visitor is not None and self.channel in (WEB_CHANNEL, APP_CHANNEL):
+            self.unread = await unread_badge.count(self.cookies, self.request, self.signed_in)
 
     async def form(self) -> FormData:
         _, options = parse_options_header(self.request.headers.get("content-type"))
@@ -237,10 +238,10 @@ class Page:
             moment=partial(self.translate.moment, zone=zone),
             visitor=self.visitor,
             channel_name=self.channel.name,
-            phone_code=partial(code_for, self),
+            phone_code=self._phone_code,
             base=self.channel.base,
             staff_guide=guide_at(self.channel, self.visitor),
-            unread=unread_badge.known(self),
+            unread=unread_badge.known(self.cookies, self.request, self.visitor, self.unread),
             acting=self.acting,
             called_ticket=self.cookies.read(self.request, TICKET),
             acts_for_person=self.acts_for_person,
@@ -286,6 +287,9 @@ class Page:
             return ()
         return work_of(frozenset(self.visitor.actor.roles), has_hall=self.request.app.state.settings.has_hall)
 
+    def _phone_code(self, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
+        return code_for(self.request, self.signed_in.secret, target, documents)
+
     def _sidebar(self, work: tuple[Link, ...], template: str) -> Sidebar | None:
         if self.visitor is None or not work:
             return None
@@ -305,7 +309,7 @@ class Page:
             self.cookies.set(response, LANGUAGE, self.translate.language, LANGUAGE_SECONDS)
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
-        unread_badge.remember(self, response)
+        unread_badge.remember(self.cookies, response, self.visitor, self.unread)
         self._remember_work_counts(response)
         self.district.remember(response)
         if size := requested_size(self.request):

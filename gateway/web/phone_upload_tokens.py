@@ -10,14 +10,13 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
+
+from starlette.requests import Request
 
 from gateway.auth.sessions import CookieCipher
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import SessionEnded
-
-if TYPE_CHECKING:
-    from gateway.web.page import Page
 
 _TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint", "answer": "answer"}
 """The targets to which pictures can belong. Each has the name by which `cases` knows it."""
@@ -63,17 +62,20 @@ class PhoneCode:
     mark: str
 
 
-def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
+def code_for(
+    request: Request, session: str, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]
+) -> PhoneCode | None:
     """Return the QR code with which people photograph these documents, or `None` if none of them can be photographed.
-    `target` and `documents` are the same as in the template `shared/documents.html`."""
+    `session` is the secret of the kiosk's session. `target` and `documents` are the same as in the template
+    `shared/documents.html`."""
     document_codes = tuple(each["code"] for each in documents if each["is_picture"] and not each["is_past"])
     if not document_codes:
         return None
     ((kind, name),) = target.items()
     if kind == "draft" and len(document_codes) > _MAX_NAMED:
         document_codes = ()
-    ticket = UploadTicket(page.signed_in.secret, {_TARGETS[kind]: name}, document_codes)
-    state = page.request.app.state
+    ticket = UploadTicket(session, {_TARGETS[kind]: name}, document_codes)
+    state = request.app.state
     encrypted = ticket.encrypt(state.ticket_cipher)
     # browsers never send the fragment of a URL
     qr = inline_svg(f"{state.settings.base_url}/bring#{encrypted}")

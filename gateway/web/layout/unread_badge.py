@@ -9,18 +9,16 @@ from __future__ import annotations
 
 import asyncio
 import re
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.util import clock
-from gateway.auth.channels import APP_CHANNEL, WEB_CHANNEL
-from gateway.auth.sessions import UNREAD
+from gateway.auth.sessions import UNREAD, Cookies, Visitor
+from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import notify
 from onehall.contracts.errors import ServiceError
-
-if TYPE_CHECKING:
-    from gateway.web.page import Page
 
 TIMEOUT_SECONDS: Final = 2.0
 """How many seconds a page waits at most for the number of unread threads. After that, it opens without a new number."""
@@ -34,42 +32,38 @@ belongs to somebody else, and does not show it."""
 _LIKE_OURS: Final = re.compile(r"[0-9]{1,11}")
 
 
-async def count(page: Page) -> None:
-    """Ask `notify` how many threads have unread messages, unless the browser still has a recent number. If `notify`
-    does not respond, the page is shown without a new one."""
-    if page.visitor is None or page.channel not in (WEB_CHANNEL, APP_CHANNEL):
-        return
-    if 0 <= clock.timestamp() - _remembered(page)[1] < FRESH_SECONDS:
-        return
+async def count(cookies: Cookies, request: Request, visitor: Visitor) -> int | None:
+    """Ask `notify` how many threads have unread messages. Return None if the browser still has a recent number, or if
+    `notify` does not respond: the page is then shown without a new one."""
+    if 0 <= clock.timestamp() - _remembered(cookies, request, visitor)[1] < FRESH_SECONDS:
+        return None
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            page.unread = await page.call_as_oneself(notify.get_unread)
+            return await rpc_of(request).by(visitor.actor).call(notify.get_unread)
     except (ServiceError, TimeoutError):
-        return
+        return None
 
 
-def known(page: Page) -> int:
-    """Return the number of unread threads for the navigation. It is the one that this page has asked for, or else the
+def known(cookies: Cookies, request: Request, visitor: Visitor | None, counted: int | None) -> int:
+    """Return the number of unread threads for the navigation. It is the one that this page has `counted`, or else the
     one that the browser remembers."""
-    if page.visitor is None:
+    if visitor is None:
         return 0
-    if page.unread is not None:
-        return page.unread
-    return _remembered(page)[0]
+    if counted is not None:
+        return counted
+    return _remembered(cookies, request, visitor)[0]
 
 
-def _remembered(page: Page) -> tuple[int, int]:
+def _remembered(cookies: Cookies, request: Request, visitor: Visitor) -> tuple[int, int]:
     """Return the number of unread threads that the browser remembers, and when `notify` was asked for it, in seconds
     since 1970. Both are 0 if the browser has none."""
-    account, *numbers = (page.cookies.read(page.request, UNREAD) or "").rsplit("-", 2)
-    is_own = page.visitor is not None and account == page.visitor.account[:_ACCOUNT_PREFIX_LENGTH]
+    account, *numbers = (cookies.read(request, UNREAD) or "").rsplit("-", 2)
+    is_own = account == visitor.account[:_ACCOUNT_PREFIX_LENGTH]
     if not is_own or len(numbers) != 2 or not all(_LIKE_OURS.fullmatch(number) for number in numbers):
         return 0, 0
     return int(numbers[0]), int(numbers[1])
 
 
-def remember(page: Page, response: Response) -> None:
-    if page.visitor is not None and page.unread is not None:
-        page.cookies.set(
-            response, UNREAD, f"{page.visitor.account[:_ACCOUNT_PREFIX_LENGTH]}-{page.unread}-{int(clock.timestamp())}"
-        )
+def remember(cookies: Cookies, response: Response, visitor: Visitor | None, counted: int | None) -> None:
+    if visitor is not None and counted is not None:
+        cookies.set(response, UNREAD, f"{visitor.account[:_ACCOUNT_PREFIX_LENGTH]}-{counted}-{int(clock.timestamp())}")
