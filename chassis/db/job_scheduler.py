@@ -79,6 +79,16 @@ _COPY = text(
         due_at = excluded.due_at, next_at = excluded.next_at, attempts = 0, data = excluded.data
     """
 )
+_REPLACE_PREFIX = text(
+    """
+    UPDATE schedule SET key = :new || substr(key, length(:old) + 1), data = data::jsonb || CAST(:data AS jsonb)
+    WHERE name = :name AND starts_with(key, :old) AND NOT EXISTS (
+        SELECT FROM schedule same
+        WHERE same.name = schedule.name AND same.key = :new || substr(schedule.key, length(:old) + 1)
+    )
+    """
+)
+_CANCEL_PREFIX = text("DELETE FROM schedule WHERE name = :name AND starts_with(key, :old)")
 _TIME = text("SELECT due_at FROM schedule WHERE name = :name AND key = :key")
 _CANCEL = text("DELETE FROM schedule WHERE name = :name AND key = :key")
 _HOLD = text("SELECT key, due_at, data FROM schedule WHERE name = :name AND key = :key FOR UPDATE")
@@ -117,6 +127,13 @@ def at(session: Session, due_at: datetime, name: str, key: str, data: Mapping[st
 def copy(session: Session, name: str, key: str, other: str) -> None:
     """Schedule an event for the key `other`, with the same time and data as the event that exists for `key`."""
     session.execute(_COPY, {"name": name, "key": key, "other": other})
+
+
+def replace_key_prefix(session: Session, name: str, old: str, new: str, data: Mapping[str, Any]) -> None:
+    """Give the events whose keys begin with `old` the prefix `new`, which must not begin with `old`, and merge `data`
+    into theirs. An event whose new key is taken is cancelled."""
+    session.execute(_REPLACE_PREFIX, {"name": name, "old": old, "new": new, "data": json.dumps(dict(data))})
+    session.execute(_CANCEL_PREFIX, {"name": name, "old": old})
 
 
 def time_of(session: Session, name: str, key: str) -> datetime | None:

@@ -10,8 +10,6 @@ from collections.abc import Iterable
 from datetime import timedelta
 from typing import Final
 
-from sqlalchemy import text
-
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
@@ -20,8 +18,13 @@ from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountsJoined, ApplicantJoined
+from services.cases.casework.reminders import store as reminders
+from services.cases.core import account_merge as core
+from services.cases.documents import account_merge as documents
+from services.cases.filing import account_merge as filing
 from services.cases.filing.drafts.commands import schedule_expiry_after_merge
 from services.cases.hall_queue import retention as tickets
+from services.cases.lists.my_cases import store as my_cases
 
 RECHECK: Final = "accounts.joined-again"
 """The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""
@@ -31,51 +34,6 @@ RECHECK_DELAY: Final = timedelta(minutes=10)
 By then no token for the previous account is valid any more, and other services have handled earlier events about its
 cases.
 """
-
-# these statements lock rows in the same order as all others: drafts, joint cases, cases, files; tables without an index
-# of the applicant are searched by draft, case or evidence
-_DRAFTS = text(
-    "UPDATE drafts SET applicant = :account WHERE applicant = :former RETURNING CAST(id AS text), expires_at"
-)
-_HANDOVERS = text("UPDATE draft_handovers SET applicant = :account WHERE draft = ANY (CAST(:drafts AS uuid[]))")
-# remove the idempotency key: nobody repeats a request for the previous account, and the other account may have the same
-# key
-_JOINT = text(
-    "UPDATE joint_cases SET applicant = :account, idempotency_key = NULL WHERE applicant = :former RETURNING number"
-)
-_CASES = text(
-    "UPDATE cases SET applicant = :account, idempotency_key = NULL WHERE applicant = :former RETURNING number, item"
-)
-_FILES = text(
-    """
-    UPDATE attachments SET applicant = :account
-    WHERE draft = ANY (CAST(:drafts AS uuid[])) OR number = ANY (CAST(:numbers AS text[]))
-        OR joint = ANY (CAST(:joint AS text[]))
-    """
-)
-_OF_CASES = (
-    text("UPDATE results SET holder = :account WHERE holder = :former"),
-    text(
-        """
-        WITH moved AS (UPDATE evidence SET applicant = :account WHERE applicant = :former RETURNING id)
-        UPDATE evidence_consents SET applicant = :account FROM moved WHERE evidence = moved.id
-        """
-    ),
-    text("UPDATE declaration_checks SET applicant = :account WHERE number = ANY (CAST(:numbers AS text[]))"),
-    text("DELETE FROM declined_offers WHERE subject = :former"),
-    # the reminders that people have asked for, which tell them when they may apply
-    text(
-        """
-        UPDATE schedule SET key = :account || substr(key, length(:former) + 1),
-            data = jsonb_set(data::jsonb, '{applicant}', to_jsonb(CAST(:account AS text)))
-        WHERE name = 'remind-applying' AND starts_with(key, :former || ' ') AND NOT EXISTS (
-            SELECT FROM schedule same
-            WHERE same.name = schedule.name AND same.key = :account || substr(schedule.key, length(:former) + 1)
-        )
-        """
-    ),
-    text("DELETE FROM schedule WHERE name = 'remind-applying' AND starts_with(key, :former || ' ')"),
-)
 
 
 def merge_accounts(session: Session, envelope: Envelope) -> str:
@@ -104,22 +62,16 @@ def merge_again(session: Session, due: Due) -> None:
 
 def _merge(session: Session, previous: str, account: str) -> list[tuple[str, str]]:
     """Move the rows of the previous account to the other one. Return the number and the item of each case."""
-    params = {"former": previous, "account": account}
     tickets.merge_accounts(session, previous, account)
-    drafts = session.execute(_DRAFTS, params).all()
-    session.execute(_HANDOVERS, params | {"drafts": [draft for draft, _ in drafts]})
-    joint = session.execute(_JOINT, params).scalars().all()
-    cases = [(number, item) for number, item in session.execute(_CASES, params)]
-    found = params | {
-        "drafts": [each for each, _ in drafts],
-        "joint": list(joint),
-        "numbers": [each for each, _ in cases],
-    }
-    for statement in (_FILES, *_OF_CASES):
-        session.execute(statement, found)
-    for draft, expires_at in drafts:
+    # this locks rows in the same order as all other transactions: drafts, joint cases, cases, files
+    drafts = filing.merge_accounts(session, previous, account)
+    moved = core.merge_accounts(session, previous, account)
+    documents.merge_accounts(session, previous, account, drafts, moved)
+    my_cases.forget(session, previous)
+    reminders.merge_accounts(session, previous, account)
+    for draft, expires_at in drafts.items():
         schedule_expiry_after_merge(session, draft, account, expires_at)
-    return cases
+    return moved.cases
 
 
 def _emit_events(session: Session, previous: str, account: str, cases: Iterable[tuple[str, str]]) -> None:

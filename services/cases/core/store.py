@@ -399,6 +399,10 @@ def lock_case(session: Session, number: str) -> Case | None:
     return None if row is None else Case(*row)
 
 
+def clear_identified(session: Session, number: str) -> None:
+    session.execute(update(cases).where(cases.c.number == number).values(is_identified=False))
+
+
 def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any] | None] | None:
     """Lock the case for this transaction, and return it with the data of its next scheduled deadline.
 

@@ -8,8 +8,8 @@ from chassis.runtime.timer import timer
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core import beneficiary_name
 from services.cases.core.base import rpc_in_transaction
-from services.cases.core.handling.tokenizer import tokenize
-from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, store, worklist
+from services.cases.core.handling.notes import index_notes
+from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, worklist
 from services.cases.lists.my_cases.service import OverviewEntrypoints
 
 _NOTES_BATCH_SIZE = 500
@@ -35,8 +35,7 @@ class ListEntrypoints(OverviewEntrypoints):
         This runs in every replica; each one skips rows that another has locked.
         """
         with self.transaction() as tx:
-            notes = store.lock_unindexed_notes(tx.session, _NOTES_BATCH_SIZE)
-            store.save_words(tx.session, {note: tokenize(note_text) for note, note_text in notes})
+            index_notes(tx.session, _NOTES_BATCH_SIZE)
 
     list_work = rpc_in_transaction(worklist.list_work)
     assign_cases = rpc_in_transaction(bulk_assignment.assign_cases)

@@ -345,20 +345,9 @@ _NOTED: Final = text(
     ORDER BY n.number DESC LIMIT :most
     """
 )
-_UNINDEXED: Final = text("SELECT id, text FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
-_SAVE_WORDS: Final = text("UPDATE case_notes SET words = CAST(:words AS text[]) WHERE id = :id")
 
 
 def find_noted(session: Session, words: Sequence[str], department: str | None) -> tuple[str, ...]:
     """Return the newest cases with a note that has all the words."""
     values = {"words": list(words), "department": department, "most": MAX_NOTES}
     return tuple(session.execute(_NOTED, values).scalars())
-
-
-def lock_unindexed_notes(session: Session, limit: int) -> list[tuple[int, str]]:
-    return [(row.id, row.text) for row in session.execute(_UNINDEXED, {"most": limit})]
-
-
-def save_words(session: Session, words: Mapping[int, Sequence[str]]) -> None:
-    if words:
-        session.execute(_SAVE_WORDS, [{"id": note, "words": list(tokens)} for note, tokens in words.items()])

@@ -1,7 +1,6 @@
 """Account merge: two accounts of one person are joined. Everything that a service has stored for the merged account
 then belongs to the other one."""
 
-import inspect
 import re
 import uuid
 from dataclasses import replace
@@ -9,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from sqlalchemy import text
+from sqlalchemy.event import listen
 
 from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
@@ -119,7 +119,7 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, pe
     )
 
 
-def test_the_merge_updates_every_applicant_and_holder_column(cases_database):
+def test_the_merge_updates_every_applicant_and_holder_column(cases_database, duplicate, person):
     with cases_database.transaction() as session:
         columns = session.execute(
             text(
@@ -131,7 +131,10 @@ def test_the_merge_updates_every_applicant_and_holder_column(cases_database):
             )
         )
         stored = {tuple(each) for each in columns}
-    changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", inspect.getsource(account_merge)))
+        statements = []
+        listen(session, "before_cursor_execute", lambda statement, **_: statements.append(statement), named=True)
+        account_merge.merge_accounts(session, joined(duplicate, person))
+    changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", "\n".join(statements)))
     assert changed == stored
 
 

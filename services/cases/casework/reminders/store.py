@@ -7,6 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 
 APPLYING: Final = "remind-applying"
@@ -21,6 +22,11 @@ def count_waiting(session: Session, applicant: str, item: str) -> int:
     """Return how many messages about an item wait for their day."""
     found: int = session.execute(_COUNT, _whose(applicant, item)).scalar_one()
     return found
+
+
+def merge_accounts(session: Session, previous: str, account: str) -> None:
+    """Move reminders to another account of the same person. One that both accounts have comes only once."""
+    job_scheduler.replace_key_prefix(session, APPLYING, f"{previous} ", f"{account} ", {"applicant": account})
 
 
 def _whose(applicant: str, item: str) -> dict[str, str]:

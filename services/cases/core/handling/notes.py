@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
@@ -39,6 +40,8 @@ _OF_CASE = Prepared(
     " LEFT JOIN case_staff AS staff ON staff.subject = author AND staff.department = :department"
     " WHERE number = :number ORDER BY id",
 )
+_UNINDEXED: Final = text("SELECT id, text FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
+_SAVE_WORDS: Final = text("UPDATE case_notes SET words = CAST(:words AS text[]) WHERE id = :id")
 
 
 def add_note(
@@ -78,6 +81,14 @@ def save_note(tx: Transaction, number: str, words: object, read: int | None = No
     ):
         raise InvalidInput([validation.field_error("/text", "maxItems", MAX_NOTES)])
     return case
+
+
+def index_notes(session: Session, limit: int) -> int:
+    """Make notes searchable that were saved without their words, and return how many."""
+    rows = [{"id": note.id, "words": tokenize(note.text)} for note in session.execute(_UNINDEXED, {"most": limit})]
+    if rows:
+        session.execute(_SAVE_WORDS, rows)
+    return len(rows)
 
 
 def may_read(actor: Actor, case: Case) -> bool:

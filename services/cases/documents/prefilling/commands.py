@@ -12,6 +12,7 @@ from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, 
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.store import clear_identified
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.account_mismatches import find_differing
@@ -58,7 +59,7 @@ def update_mismatches(
 def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     """Ask for the ID card after all if a corrected form names somebody else."""
     if case.is_identified and not (tx.account and is_about_account(item, answers, tx.account)):
-        store.clear_identified(tx.session, case.number)
+        clear_identified(tx.session, case.number)
 
 
 def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Row, select, update
+from sqlalchemy import Row, select
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
@@ -32,7 +32,3 @@ def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]
 
 def save_differing(session: Session, number: str, item: str, fields: Sequence[str]) -> None:
     _SAVE.execute_with_next(session, {"number": number, "item": item, "fields": list(fields)})
-
-
-def clear_identified(session: Session, number: str) -> None:
-    session.execute(update(cases).where(cases.c.number == number).values(is_identified=False))

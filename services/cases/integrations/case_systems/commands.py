@@ -18,6 +18,7 @@ from onehall.contracts.regions import area_of
 from services.cases.catalogue import store as catalogue
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import bulk_store
 from services.cases.core import store as cases
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
@@ -74,7 +75,7 @@ def take_back_cases(tx: Transaction, system: str) -> dict[str, Any]:
     _require_system(tx, system)
     store.end_choice(tx.session, [item.code for item in own_items(tx)], system)
     catalogue.increment_revision(tx.session)
-    store.forget(tx.session, scope_of(tx.actor), system)
+    bulk_store.forget_system(tx.session, scope_of(tx.actor), system)
     return _move(tx, f"{system} {area_of(tx.actor) or ''}", {"system": system, "began": tx.now.isoformat()})
 
 

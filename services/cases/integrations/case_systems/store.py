@@ -48,12 +48,6 @@ _FREE: Final = text(
     " AND assignee IS NULL AND handler IS NULL AND department = :department AND number > :after"
     " ORDER BY number LIMIT :most"
 )
-# whoever has locked such a case is just working on it; it then comes back to the system, where officers see it
-_FORGET: Final = text(
-    "UPDATE cases SET system = NULL WHERE number IN ("  # noqa: S608
-    f"SELECT number FROM cases WHERE system = :system AND handler IS NOT NULL AND status IN ({_OPEN})"
-    f" AND department = :department AND assignee IS DISTINCT FROM system AND {in_area()} FOR UPDATE SKIP LOCKED)"
-)
 
 
 def list_systems(session: Session, who: Mapping[str, Any]) -> Sequence[Row[Any]]:
@@ -90,8 +84,3 @@ def list_held(
 def list_free(session: Session, who: Mapping[str, Any], items: Sequence[str], after: str, limit: int) -> list[str]:
     """List the open cases of these items on which nobody works, in the order of their numbers."""
     return list(session.execute(_FREE, {**who, "items": list(items), "after": after, "most": limit}).scalars())
-
-
-def forget(session: Session, who: Mapping[str, Any], system: str) -> None:
-    """Make sure that cases that are with another department now do not return to the system."""
-    session.execute(_FORGET, {**who, "system": system})

@@ -10,6 +10,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.events import CaseTakenOver
+from services.cases.core import bulk_store
 from services.cases.core.store import load_cases
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import store
@@ -28,8 +29,6 @@ _PROGRESS: Final = text(
     FROM case_history AS first WHERE number = ANY (CAST(:numbers AS text[])) AND sequence = 1 AND event = :event
     """
 )
-# the sequence differs if somebody has acted on the case since
-_ASSIGN: Final = text("UPDATE cases SET assignee = :assignee WHERE number = :number AND sequence = :sequence")
 
 
 @dataclass(slots=True)
@@ -71,8 +70,5 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
 
 
 def save(tx: Transaction, updates: Updates) -> None:
-    cases = sorted((each.case for each in updates.assigned), key=lambda case: case.number)
-    if cases:
-        rows = [{"number": each.number, "sequence": each.sequence, "assignee": each.assignee} for each in cases]
-        tx.session.execute(_ASSIGN, rows)
+    bulk_store.save_assignees(tx.session, [imported.case for imported in updates.assigned])
     store.add_notes(tx.session, updates.noted)

@@ -7,11 +7,11 @@ from dataclasses import fields
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
-from sqlalchemy import insert, text
+from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.actors import SYSTEM_SUBJECT
-from services.cases.core.store import case_history, cases
+from services.cases.core import bulk_store
 from services.cases.integrations.legacy_import.conversion import ImportedCase
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import CITIZEN, OFFICER
@@ -23,11 +23,6 @@ _NUMBERS: Final = text(
 )
 _KNOWN: Final = text(
     "SELECT number, item, submitted_at, applicant FROM cases WHERE number = ANY (CAST(:numbers AS text[]))"
-)
-# without words: the service makes the index of notes, which takes longer than saving them
-_ADD_NOTE: Final = text(
-    "INSERT INTO case_notes (number, at, author, role, department, text)"
-    " VALUES (:number, :at, :author, :role, :department, :text)"
 )
 _FIELDS: Final = tuple(field.name for field in fields(Case))
 
@@ -57,15 +52,13 @@ def load_known(session: Session, numbers: Collection[str]) -> dict[str, Known]:
 
 def insert_all(session: Session, imported: Sequence[ImportedCase]) -> None:
     """Save cases that have their numbers and applicants, with their history and notes."""
-    session.execute(insert(cases), [_row(each) for each in imported])
-    session.execute(insert(case_history), [entry for each in imported for entry in _history(each)])
+    history = [entry for case in imported for entry in _history(case)]
+    bulk_store.add_cases(session, [_row(case) for case in imported], history)
     add_notes(session, imported)
 
 
 def add_notes(session: Session, imported: Sequence[ImportedCase]) -> None:
-    notes = [note for each in imported for note in _notes(each)]
-    if notes:
-        session.execute(_ADD_NOTE, notes)
+    bulk_store.add_notes(session, [note for case in imported for note in _notes(case)])
 
 
 def _row(imported: ImportedCase) -> dict[str, Any]:

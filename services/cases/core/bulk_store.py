@@ -1,0 +1,55 @@
+"""Writes many cases at once, without the workflow and without events: for imports and departments' own systems."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final
+
+from sqlalchemy import insert, text
+
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
+from services.cases.core.store import case_history, cases
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import OPEN
+
+Rows = Sequence[Mapping[str, Any]]
+
+_OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
+# without words: the service makes the index of notes, which takes longer than saving them
+_ADD_NOTE: Final = text(
+    "INSERT INTO case_notes (number, at, author, role, department, text)"
+    " VALUES (:number, :at, :author, :role, :department, :text)"
+)
+# the sequence differs if somebody has acted on the case since
+_ASSIGN: Final = text("UPDATE cases SET assignee = :assignee WHERE number = :number AND sequence = :sequence")
+# whoever has locked such a case is just working on it; it then comes back to the system, where officers see it
+_FORGET: Final = text(
+    "UPDATE cases SET system = NULL WHERE number IN ("  # noqa: S608
+    f"SELECT number FROM cases WHERE system = :system AND handler IS NOT NULL AND status IN ({_OPEN})"
+    f" AND department = :department AND assignee IS DISTINCT FROM system AND {in_area()} FOR UPDATE SKIP LOCKED)"
+)
+
+
+def add_cases(session: Session, rows: Rows, history: Rows) -> None:
+    session.execute(insert(cases), rows)
+    session.execute(insert(case_history), history)
+
+
+def add_notes(session: Session, notes: Rows) -> None:
+    if notes:
+        session.execute(_ADD_NOTE, notes)
+
+
+def save_assignees(session: Session, assigned: Collection[Case]) -> None:
+    """Save the assignees of those cases on which nobody has acted since they were loaded."""
+    in_lock_order = sorted(assigned, key=lambda case: case.number)
+    rows = [{"number": case.number, "sequence": case.sequence, "assignee": case.assignee} for case in in_lock_order]
+    if rows:
+        session.execute(_ASSIGN, rows)
+
+
+def forget_system(session: Session, who: Mapping[str, Any], system: str) -> None:
+    """Make sure that cases that are with another department now do not return to the system. `who` has the
+    `department` and the `area`."""
+    session.execute(_FORGET, {**who, "system": system})
