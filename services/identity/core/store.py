@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import asdict, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, exists, func, or_, select, text, update
+from sqlalchemy import bindparam, exists, func, insert, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.identity.core import tables
 from services.identity.core.accounts.domain import Account
+from services.identity.core.accounts.roles import Post
 from services.identity.core.clients.domain import Client
 from services.identity.core.password_hashing import INVITED_HASH
 
@@ -41,11 +42,20 @@ _GET_ACCOUNT = Prepared.of("account", select(*_ACCOUNT).where(tables.accounts.c.
 _GET_CLIENT = Prepared.of("client", select(*_CLIENT).where(tables.clients.c.id == bindparam("of")))
 
 
-def add_account(session: Session, account: Account, password_hash: str | None, now: datetime) -> bool:
-    """Save a new account. Return False if the user name is already taken."""
-    row = asdict(account) | {"password_hash": password_hash, "sequence": 1, "registered_at": now}
+def add_account(
+    session: Session, account: Account, password_hash: str | None, now: datetime, *, sequence: int = 1
+) -> bool:
+    """Save a new account. Return False if the user name is already taken. `sequence` is that of the event which
+    announces it, or 0 without one."""
+    row = asdict(account) | {"password_hash": password_hash, "sequence": sequence, "registered_at": now}
     added = upsert(tables.accounts).values(row).on_conflict_do_nothing(index_elements=["username"])
     return session.execute(added.returning(tables.accounts.c.subject)).first() is not None
+
+
+def add_unclaimed_accounts(session: Session, accounts: Sequence[Account], now: datetime) -> None:
+    # nobody is notified of these accounts, because nobody uses them. So their first event will have the number 1
+    beginning = {"sequence": 0, "registered_at": now, "password_hash": None}
+    session.execute(insert(tables.accounts), [asdict(account) | beginning for account in accounts])
 
 
 def get_account(session: Session, subject: str) -> Account | None:
@@ -111,6 +121,11 @@ def replace_password_hash(session: Session, subject: str, old: str, new: str) ->
     return bool(session.execute(update(tables.accounts).where(*this).values(password_hash=new)).rowcount)
 
 
+def set_password(session: Session, subject: str, password_hash: str) -> None:
+    account = tables.accounts
+    session.execute(update(account).where(account.c.subject == subject).values(password_hash=password_hash))
+
+
 def set_name(session: Session, subject: str, name: str) -> None:
     account = tables.accounts
     session.execute(update(account).where(account.c.subject == subject).values(name=name))
@@ -125,6 +140,28 @@ def set_language(session: Session, subject: str, locale: str) -> None:
 def set_large_text(session: Session, subject: str, *, is_large: bool) -> None:
     account = tables.accounts
     session.execute(update(account).where(account.c.subject == subject).values(large_text=is_large))
+
+
+def save_post(session: Session, subject: str, post: Post) -> None:
+    account = tables.accounts
+    session.execute(update(account).where(account.c.subject == subject).values(asdict(post)))
+
+
+def set_paused(session: Session, subject: str, roles: Collection[str]) -> None:
+    account = tables.accounts
+    session.execute(update(account).where(account.c.subject == subject).values(paused_roles=list(roles)))
+
+
+def set_disabled(session: Session, subject: str, at: datetime | None) -> None:
+    account = tables.accounts
+    session.execute(update(account).where(account.c.subject == subject).values(disabled_at=at))
+
+
+def set_merged(session: Session, source: str, subject: str) -> None:
+    """Save that `source`, and the accounts that were merged into it earlier, now belong to the account `subject`."""
+    account = tables.accounts.c
+    merged = update(tables.accounts).where(or_(account.subject == source, account.joined_to == source))
+    session.execute(merged.values(joined_to=subject))
 
 
 def next_sequence(session: Session, subject: str) -> int:

@@ -185,7 +185,7 @@ def _open(
     if not upstream_accounts.record_use(tx, response):
         # a clerk has opened the account. From now on it can be recovered like any other, and no clerk merges it with
         # the account of somebody else
-        recovery_store.set_password(tx.session, account.subject, password_hashing.DUMMY_HASH)
+        identity_store.set_password(tx.session, account.subject, password_hashing.DUMMY_HASH)
         link(tx, account.subject, response.upstream, response.person.subject)
         upstream_accounts.record_use(tx, response)
     account = sync_name(tx, account, response.person)

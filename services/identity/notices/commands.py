@@ -17,11 +17,13 @@ from chassis.db.database import Session
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.ssrf_guard import Endpoint
+from services.identity.authentication.sessions import logout_queue
 from services.identity.authentication.sessions.domain import UNDELIVERABLE
+from services.identity.authentication.sessions.logout_queue import Notice
 from services.identity.core import metrics
 from services.identity.core import store as identity_store
 from services.identity.notices import retry_policy, store
-from services.identity.notices.store import Notice, Snapshot
+from services.identity.notices.store import Snapshot
 from services.identity.oauth.logout_token import logout_token
 from services.identity.oauth.tokens import Issuer
 
@@ -72,7 +74,7 @@ def take_due(
 ) -> list[LogoutMessage]:
     """Lease the logout notices that must be sent now, and return the requests to send. The token is signed again for
     each attempt, because it is valid for only two minutes."""
-    notices = store.claim(session, now, now + LEASE, busy, MAX_PER_CLIENT, limit)
+    notices = logout_queue.claim(session, now, now + LEASE, busy, MAX_PER_CLIENT, limit)
     if not notices:
         return []
     issuer = load_issuer(session)
@@ -100,9 +102,9 @@ def settle(session: Session, attempts: Sequence[Attempt], now: datetime) -> list
         else:
             later[message.notice.id] = now + retry_policy.backoff(result, message.notice.attempts)
     if finished:
-        store.remove(session, finished)
+        logout_queue.remove(session, finished)
     if later:
-        store.postpone(session, later)
+        logout_queue.postpone(session, later)
     return labels
 
 

@@ -7,13 +7,13 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import case, delete, func, insert, literal, or_, select, text, update
-from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from onehall.contracts import security
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.authentication.security_notices.tables import security_notice_addresses as addresses
 from services.identity.authentication.security_notices.tables import security_notices as notices
+from services.identity.core.identifiers import store as identifier_store
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.tables import identifiers
 from services.identity.core.store import IS_INVITED
@@ -107,13 +107,11 @@ def restore_address(session: Session, notice: Any) -> Any | None:
     if kind is None or (previous is not None and _is_taken(session, previous)):
         return None
     if previous is None:
-        session.execute(delete(identifiers).where(*_is(notice.subject, kind)))
+        identifier_store.remove_identifier(session, notice.subject, kind)
         return present
     if present is not None and present.blind_index == previous.blind_index:
         return None
-    row = {name: getattr(previous, name) for name in _ADDRESS}
-    saved = upsert(identifiers).values(row)
-    session.execute(saved.on_conflict_do_update(index_elements=["subject", "kind"], set_=row))
+    identifier_store.save_encrypted(session, {name: getattr(previous, name) for name in _ADDRESS})
     return present
 
 

@@ -274,13 +274,13 @@ def use_browser_session(
     if row is None or not is_session_live(row.signed_in_at, row.seen_at, now):
         return None
     if now - row.seen_at > SEEN_STEP:
-        touch(session, tables.browser_sessions, secret_hash, now)
+        session.execute(update(_BROWSER).where(_BROWSER.c.secret_hash == secret_hash).values(seen_at=now))
     signed_in = (row.signed_in_at, row.signed_in_for, tuple(row.amr), row.sid, row.proved_at)
     return BrowserSession(account_of(row), *signed_in)
 
 
-def touch(session: Session, table: Any, secret_hash: str, now: datetime) -> None:
-    session.execute(update(table).where(table.c.secret_hash == secret_hash).values(seen_at=now))
+def touch(session: Session, sid: str | None, now: datetime) -> None:
+    session.execute(update(_BROWSER).where(_BROWSER.c.sid == sid).values(seen_at=now))
 
 
 def spend_sign_in(session: Session, secret_hash: str, request_hash: str) -> None:

@@ -43,6 +43,20 @@ _GET_ADDRESS = text(
     WHERE account.subject = :of
     """
 )
+# lock the rows always in the same order, so that two calls cannot deadlock
+_MARK_UNREACHABLE = text(
+    """
+    WITH wrong AS (
+        SELECT i.subject FROM identifiers AS i
+        JOIN unnest(CAST(:subjects AS text[]), CAST(:times AS timestamptz[])) AS mail (subject, written_at)
+            ON mail.subject = i.subject AND (i.confirmed_at IS NULL OR i.confirmed_at <= mail.written_at)
+        WHERE i.kind = :kind AND i.unreachable_at IS NULL
+        ORDER BY i.subject FOR UPDATE OF i
+    )
+    UPDATE identifiers SET unreachable_at = :now
+    WHERE kind = :kind AND subject IN (SELECT subject FROM wrong)
+    """
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,18 +78,30 @@ def save(
     `IntegrityError`, so call `is_free` first.
     """
     for kind, value in particulars.items():
-        encrypted = vault.encrypt(subject, kind, value)
-        row = {
-            "subject": subject,
-            "kind": kind,
-            "sealed": encrypted.sealed,
-            "blind_index": encrypted.index,
-            "key_id": encrypted.key_id,
-            "confirmed_at": confirmed_at,
-            "unreachable_at": None,
-        }
-        saved = upsert(identifiers).values(row)
-        session.execute(saved.on_conflict_do_update(index_elements=["subject", "kind"], set_=row))
+        row = _encrypt_row(vault, subject, kind, value)
+        save_encrypted(session, row | {"confirmed_at": confirmed_at, "unreachable_at": None})
+
+
+def save_encrypted(session: Session, row: dict[str, Any]) -> None:
+    """Save an identifier that is encrypted already. It replaces the account's earlier one of the same kind."""
+    session.execute(upsert(identifiers).values(row).on_conflict_do_update(index_elements=["subject", "kind"], set_=row))
+
+
+def add_unconfirmed_documents(session: Session, vault: Vault, documents: Mapping[str, tuple[str, str]]) -> None:
+    """Save the identity documents of new accounts. `documents` has the kind and the number for each subject."""
+    rows = [_encrypt_row(vault, subject, kind, number) for subject, (kind, number) in documents.items()]
+    session.execute(insert(identifiers), rows)
+
+
+def _encrypt_row(vault: Vault, subject: str, kind: str, value: str) -> dict[str, Any]:
+    encrypted = vault.encrypt(subject, kind, value)
+    return {
+        "subject": subject,
+        "kind": kind,
+        "sealed": encrypted.sealed,
+        "blind_index": encrypted.index,
+        "key_id": encrypted.key_id,
+    }
 
 
 def save_document(
@@ -183,9 +209,19 @@ def get_address(session: Session, vault: Vault, subject: str, kind: str) -> Addr
 
 def remove_address(session: Session, subject: str, kind: str) -> None:
     """Remove the person's phone number or email address."""
-    session.execute(delete(identifiers).where(_ROW.subject == subject, _ROW.kind == kind))
+    remove_identifier(session, subject, kind)
     if kind == EMAIL:
         session.execute(_account_of(subject).values(email=None))
+
+
+def remove_identifier(session: Session, subject: str, kind: str) -> None:
+    session.execute(delete(identifiers).where(_ROW.subject == subject, _ROW.kind == kind))
+
+
+def mark_unreachable(session: Session, bounces: Collection[tuple[str, datetime]], now: datetime) -> None:
+    """Mark email addresses. Each bounce has the account, and the time when its email was written."""
+    values = {"subjects": [subject for subject, _ in bounces], "times": [at for _, at in bounces]}
+    session.execute(_MARK_UNREACHABLE, values | {"kind": EMAIL, "now": now})
 
 
 def remove(session: Session, subject: str) -> None:
@@ -245,9 +281,16 @@ def raise_level(session: Session, subject: str, level: int, method: str, by: str
     raised = _account_of(subject).where(account.assurance < level).values(assurance=level)
     if session.execute(raised.returning(account.subject)).first() is None:
         return False
-    row = {"subject": subject, "level": level, "method": method, "by": by, "at": now}
-    session.execute(insert(assurance_changes).values(row))
+    record_level(session, [subject], level, method, by, now)
     return True
+
+
+def record_level(
+    session: Session, subjects: Collection[str], level: int, method: str, by: str | None, now: datetime
+) -> None:
+    """Record who has given these accounts their level of assurance, and how."""
+    change = {"level": level, "method": method, "by": by, "at": now}
+    session.execute(insert(assurance_changes), [{"subject": subject} | change for subject in subjects])
 
 
 def list_levels(session: Session, subject: str) -> list[Any]:

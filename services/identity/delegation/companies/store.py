@@ -44,10 +44,9 @@ def open_company(session: Session, licence: Licence, now: datetime) -> tuple[Row
     subject, code = f"{COMPANY_PREFIX}{uuid.uuid4()}", licence.credit_code
     # the user name is unique, so a concurrent call waits here. No person can take it, because theirs are in lower case
     account = Account(subject, f"COMPANY-{code}", licence.name, assurance=IN_PERSON)
-    is_new = identity_store.add_account(session, account, None, now)
+    # no event announces the account, so the first change of members has the sequence 1
+    is_new = identity_store.add_account(session, account, None, now, sequence=0)
     if is_new:
-        # no event announces the account, so the first change of members has the sequence 1
-        session.execute(update(accounts).where(accounts.c.subject == subject).values(sequence=0))
         row = {"subject": subject, "credit_code": code, "address": licence.address, "checked_at": now}
         session.execute(insert(companies).values(row))
     found = select(companies).where(_COMPANY.credit_code == code)

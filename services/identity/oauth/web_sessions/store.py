@@ -58,9 +58,9 @@ def use_web_session(
         return None
     if now - row.seen_at > SEEN_STEP and not (lock or is_idle):
         # lock the rows in the same order as when sessions end (`sessions.store`), so that the two cannot deadlock
-        browser = tables.browser_sessions
-        session.execute(update(browser).where(browser.c.sid == row.sid).values(seen_at=now))
-        touch(session, tables.web_sessions, secret_hash, now)
+        touch(session, row.sid, now)
+        web_session = tables.web_sessions
+        session.execute(update(web_session).where(web_session.c.secret_hash == secret_hash).values(seen_at=now))
     return row
 
 

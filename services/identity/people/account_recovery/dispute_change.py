@@ -147,7 +147,7 @@ def _refuse(tx: Transaction, notice: Any) -> dict[str, Any]:
     # whoever has the external login could get in again without the password
     upstream_store.remove_links(session, subject)
     # no password fits this hash. The owner sets a new one by recovering the account
-    recovery_store.set_password(session, subject, password_hashing.DUMMY_HASH)
+    identity_store.set_password(session, subject, password_hashing.DUMMY_HASH)
     sessions.end_sessions(tx, subject, reason=Reason.NOT_ME)
     return shown
 

@@ -174,7 +174,7 @@ def _set_password(tx: Transaction, ready: _Ready, password_hash: str) -> None:
         )
     else:
         notices.notify_change(tx, subject, security.PASSWORD_RECOVERED, language=ready.locale)
-    store.set_password(session, subject, password_hash)
+    identity_store.set_password(session, subject, password_hash)
     if ready.locale is not None:
         identity_store.set_language(session, subject, ready.locale)
     if ready.loses_factors:

@@ -134,11 +134,6 @@ def take(session: Session, recovery: str) -> Recovery | None:
     return Recovery(**found._mapping) if found else None
 
 
-def set_password(session: Session, subject: str, password_hash: str) -> None:
-    account = tables.accounts
-    session.execute(update(account).where(account.c.subject == subject).values(password_hash=password_hash))
-
-
 def get_recoverable(session: Session, subject: str | None) -> Account | None:
     """Return the account if its owner can recover it with a code, and otherwise None. `find_person` names the accounts
     for which this is not possible. An account may have become one of them since."""

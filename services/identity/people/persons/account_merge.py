@@ -14,8 +14,6 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
-from sqlalchemy import or_, update
-
 from chassis.messaging import outbox
 from onehall.contracts import access, security
 from onehall.contracts.actors import SYSTEM
@@ -27,7 +25,7 @@ from services.identity.authentication.security_notices.commands import notify_ch
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.authentication.upstreams import store as upstreams
-from services.identity.core import password_hashing, tables
+from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import IN_PERSON
@@ -41,7 +39,6 @@ from services.identity.delegation.mandates import store as mandates
 from services.identity.delegation.postal_addresses import store as postal
 from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
 from services.identity.people.account_recovery import waiting_period
-from services.identity.people.account_recovery.store import set_password
 from services.identity.people.persons.account_erasure import erase
 
 JOINED = "joined-at-counter"
@@ -87,10 +84,7 @@ def merge(tx: Transaction, source: str, account: Account) -> None:
     if upstreams.move_links(session, source, subject):
         _take_login(tx, source, subject, has_document=bool(documents))
     erase(tx, source)
-    known = tables.accounts.c
-    # accounts that were merged into the source earlier belong to this one from now on
-    ended = update(tables.accounts).where(or_(known.subject == source, known.joined_to == source))
-    session.execute(ended.values(joined_to=subject))
+    identity_store.set_merged(session, source, subject)
     for document in documents:
         store.save_document(session, vault, subject, document, confirmed_at=tx.now)
     if source in addresses and subject not in addresses:
@@ -102,7 +96,7 @@ def _take_login(tx: Transaction, source: str, subject: str, *, has_document: boo
     """Finish moving an external login to the account `subject`, with the level of assurance that it has given."""
     if identity_store.get_hash(tx.session, subject) is None:
         # a clerk has opened the account. From now on it can be recovered like any other
-        set_password(tx.session, subject, password_hashing.DUMMY_HASH)
+        identity_store.set_password(tx.session, subject, password_hashing.DUMMY_HASH)
     for rise in store.list_levels(tx.session, source)[-1:] if has_document else ():
         store.raise_level(tx.session, subject, rise.level, rise.method, rise.by, tx.now)
     notify_change(tx, subject, security.UPSTREAM_ADDED)

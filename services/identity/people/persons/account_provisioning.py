@@ -11,15 +11,14 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Sequence
-from dataclasses import asdict
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from sqlalchemy import insert, text
+from sqlalchemy import text
 
-from services.identity.core import tables
+from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account, new_username
 from services.identity.core.assurance import CHECKED
-from services.identity.core.identifiers.tables import assurance_changes, identifiers
+from services.identity.core.identifiers import store as identifiers
 from services.identity.core.identifiers.unclaimed_accounts import Holder, find_accounts
 from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Transaction
@@ -72,16 +71,7 @@ def find_or_open(tx: Transaction, cards: Sequence[Card], method: str) -> list[Pr
 
 
 def _open(tx: Transaction, opened: Sequence[tuple[Account, Card]], method: str) -> None:
-    # nobody is notified of these accounts, because nobody uses them. So their first event will have the number 1
-    beginning = {"sequence": 0, "registered_at": tx.now, "password_hash": None}
-    checked = {"level": CHECKED, "method": method, "by": tx.actor.subject, "at": tx.now}
-    session = tx.session
-    session.execute(insert(tables.accounts), [asdict(account) | beginning for account, _ in opened])
-    session.execute(insert(identifiers), [_identifier(tx, account.subject, *card.document) for account, card in opened])
-    session.execute(insert(assurance_changes), [{"subject": account.subject} | checked for account, _ in opened])
-
-
-def _identifier(tx: Transaction, subject: str, kind: str, number: str) -> dict[str, Any]:
-    encrypted = tx.keys.vault.encrypt(subject, kind, number)
-    row = {"subject": subject, "kind": kind, "sealed": encrypted.sealed, "blind_index": encrypted.index}
-    return row | {"key_id": encrypted.key_id}
+    documents = {account.subject: card.document for account, card in opened}
+    identity_store.add_unclaimed_accounts(tx.session, [account for account, _ in opened], tx.now)
+    identifiers.add_unconfirmed_documents(tx.session, tx.keys.vault, documents)
+    identifiers.record_level(tx.session, documents, CHECKED, method, tx.actor.subject, tx.now)

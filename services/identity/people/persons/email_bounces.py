@@ -8,29 +8,12 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from sqlalchemy import text as statement
-
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
-from services.identity.core.identifiers.domain import EMAIL
+from services.identity.core.identifiers import store as identifier_store
 from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Transaction
 
 _MAX_MAILS = 500
-
-# lock the rows always in the same order, so that two calls cannot deadlock
-_MARK = statement(
-    """
-    WITH wrong AS (
-        SELECT i.subject FROM identifiers AS i
-        JOIN unnest(CAST(:subjects AS text[]), CAST(:times AS timestamptz[])) AS mail (subject, written_at)
-            ON mail.subject = i.subject AND (i.confirmed_at IS NULL OR i.confirmed_at <= mail.written_at)
-        WHERE i.kind = :kind AND i.unreachable_at IS NULL
-        ORDER BY i.subject FOR UPDATE OF i
-    )
-    UPDATE identifiers SET unreachable_at = :now
-    WHERE kind = :kind AND subject IN (SELECT subject FROM wrong)
-    """
-)
 
 
 def mark_unreachable(tx: Transaction, mails: list[dict[str, str]]) -> None:
@@ -48,8 +31,7 @@ def mark_unreachable(tx: Transaction, mails: list[dict[str, str]]) -> None:
         raise InvalidInput([Fault(pointer="/mails", rule="maxItems", value=_MAX_MAILS)])
     marks = [(mail["subject"], _moment(index, mail["written_at"])) for index, mail in enumerate(mails)]
     known = [mark for mark in marks if is_text(mark[0])]
-    values = {"subjects": [subject for subject, _ in known], "times": [at for _, at in known]}
-    tx.session.execute(_MARK, values | {"kind": EMAIL, "now": tx.now})
+    identifier_store.mark_unreachable(tx.session, known, tx.now)
 
 
 def _moment(index: int, text: str) -> datetime:

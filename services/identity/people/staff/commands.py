@@ -21,6 +21,7 @@ from services.identity.authentication.auth_factors.domain import RECOVERY
 from services.identity.authentication.security_notices import commands as notices
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
+from services.identity.core import store as identity_store
 from services.identity.core.account_creation import require_own_name
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR, Post, staff_errors
@@ -113,7 +114,7 @@ def set_paused(tx: Transaction, member: Member, roles: Collection[str]) -> None:
     assigned."""
     if set(roles) == set(member.paused_roles):
         return
-    store.set_paused(tx.session, member.subject, roles)
+    identity_store.set_paused(tx.session, member.subject, roles)
     if set(roles) - set(member.paused_roles):
         sessions.end_sessions(tx, member.subject, reason=Reason.UPSTREAM_ENDED)
     else:
@@ -135,7 +136,7 @@ def disable(tx: Transaction, username: str) -> None:
         return
     # the account is locked here, and also while a session is opened. So a session that is opened at the same time
     # either ends here, or finds that the account is disabled
-    store.set_disabled(tx.session, member.subject, tx.now)
+    identity_store.set_disabled(tx.session, member.subject, tx.now)
     sessions.end_sessions(tx, member.subject, reason=Reason.DISABLED)
     record_change(tx, member.subject, "disabled")
 
@@ -145,7 +146,7 @@ def enable(tx: Transaction, username: str) -> None:
     or `NotPermitted` for the caller's own account."""
     member = require_member(tx, username)
     if member.disabled_at is not None:
-        store.set_disabled(tx.session, member.subject, None)
+        identity_store.set_disabled(tx.session, member.subject, None)
         _publish_post(tx, member.subject, member.post, has_left=False)
         record_change(tx, member.subject, "enabled")
 
@@ -235,9 +236,11 @@ def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     _publish_post(tx, member.subject, Post() if member.disabled_at else post, has_left=has_left)
     if post == member.post:
         return
-    store.save_post(tx.session, member.subject, post)
+    identity_store.save_post(tx.session, member.subject, post)
     if member.paused_roles:
-        store.set_paused(tx.session, member.subject, [role for role in member.paused_roles if role in post.roles])
+        identity_store.set_paused(
+            tx.session, member.subject, [role for role in member.paused_roles if role in post.roles]
+        )
     if post.has_left(member.post):
         sessions.end_sessions(tx, member.subject, reason=Reason.LEFT)
     if set(post.roles) - set(member.post.roles):

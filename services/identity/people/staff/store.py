@@ -1,13 +1,13 @@
-"""Loads and saves the roles, departments and halls of accounts."""
+"""Loads the roles, departments and halls of accounts."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Boolean, Row, func, literal_column, or_, select, text, update
+from sqlalchemy import Boolean, Row, func, literal_column, or_, select, text
 
 from chassis.db.database import Session
 from services.identity.core import tables
@@ -67,18 +67,6 @@ def has_member_named(session: Session, name: str, *, without: Collection[str]) -
     is_it = (_ACCOUNT.roles != text("'{}'"), _ACCOUNT.name == name, _ACCOUNT.disabled_at.is_(None))
     found = select(_ACCOUNT.subject).where(*is_it, ~_ACCOUNT.roles.overlap(list(without)))
     return session.execute(found.limit(1)).first() is not None
-
-
-def save_post(session: Session, subject: str, post: Post) -> None:
-    session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(asdict(post)))
-
-
-def set_paused(session: Session, subject: str, roles: Collection[str]) -> None:
-    session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(paused_roles=list(roles)))
-
-
-def set_disabled(session: Session, subject: str, at: datetime | None) -> None:
-    session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(disabled_at=at))
 
 
 def list_members(

@@ -18,7 +18,6 @@ from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.login import by_upstream
 from services.identity.login.browser_session import Browser
-from services.identity.people.account_recovery.store import set_password
 from services.identity.people.persons import counter_registration
 from services.identity.people.staff import commands as staff
 from services.identity.people.staff import role_sync
@@ -176,7 +175,7 @@ def test_a_clerk_joins_no_accounts_whose_ownership_is_uncertain(upstream, split,
         if doubt == "locked":
             store.remove_links(session, made.subject)
         if doubt == "password":
-            set_password(session, made.subject, identity_store.get_hash(session, own.subject))
+            identity_store.set_password(session, made.subject, identity_store.get_hash(session, own.subject))
     with pytest.raises(InvalidInput):
         join(d, clerk, own, person.document[1])
     assert upstream.account_of(person) != own.subject
