@@ -239,7 +239,7 @@ class StepsView(TypedDict):
 
 
 class CallView(TypedDict):
-    """What staff need to reach an applicant. `reach` is one of `workflow.request_delivery.HELD`."""
+    """What staff need to reach an applicant. `reach` is one of `workflow.undelivered_request_hold.HELD`."""
 
     reach: str
     phone: str

@@ -123,8 +123,8 @@ class Delivery:
 
 @dataclass(frozen=True, slots=True)
 class Cycle:
-    """The result of `WebhookStore.turn`: the current webhooks by subscription, the events to send now, and what became
-    of those that were sent."""
+    """The result of `WebhookStore.run_cycle`: the current webhooks by subscription, the events to send now, and what
+    became of those that were sent."""
 
     endpoints: dict[str, Endpoint]
     due: list[Delivery]

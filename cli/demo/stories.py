@@ -4,8 +4,8 @@ In the first story, a citizen uses all four channels for one case. At a counter,
 files the application. An officer asks for a correction, and the citizen sends it with the app. At the end the citizen
 signs in to a kiosk by phone and rates the service, and then reads in a browser who has viewed their data.
 
-More stories follow: a combined application to several departments (`demo_joint`), a case that two regions share
-(`demo_cross_region`), a bad rating that the department deals with (`demo_rating`), and people who sign in with the
+More stories follow: a combined application to several departments (`joint_case_story`), a case that two regions share
+(`cross_region_story`), a bad rating that the department deals with (`rating_story`), and people who sign in with the
 logins that they have (`demo_external_logins`).
 """
 

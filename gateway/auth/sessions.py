@@ -193,8 +193,8 @@ class Visitor:
     username: str | None = None
     """The name by which a member of staff signs in. Other people's is `None`."""
     known: tuple[dict[str, Any], ...] = ()
-    """The people with whom the visitor has mandates or requests for one. `identity.mandate_requests` describes the
-    members."""
+    """The people with whom the visitor has mandates or requests for one. `identity.delegation.mandate_requests`
+    describes the members."""
     companies: tuple[dict[str, Any], ...] = ()
     """The first 20 of the visitor's companies, beginning with those that have invited them."""
 

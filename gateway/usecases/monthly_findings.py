@@ -75,8 +75,8 @@ class Finding:
 
 
 def list_findings(found: Found, topics: Found | None, translate: Catalogue, *, may_read: bool) -> list[Finding]:
-    """Return all findings, those that affect most people first. `said` is the response of `rating`, or None. `may_read`
-    says whether the reader may open what people have written."""
+    """Return all findings, those that affect most people first. `topics` is the response of `rating`, or None.
+    `may_read` says whether the reader may open what people have written."""
     owner_filters = {name: found[name] for name in ("department", "region") if found.get(name)}
     every = [_of_cases(each, owner_filters, translate, is_own=may_read) for each in found["findings"]]
     every += [_of_search(each) for each in found["searches"]]

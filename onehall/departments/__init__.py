@@ -2,7 +2,7 @@
 cases, calls the platform's API and answers requests for evidence.
 
 Its commands are `onehall-subscribe`, `onehall-dead`, `onehall-trigger` and `onehall-answer`. The library needs only
-`contracts` and pika, the commands also need click, and `departments.answers` also needs joserfc.
+`onehall.contracts` and pika, the commands also need click, and `departments.answers` also needs joserfc.
 """
 
 from onehall.departments.api import Api

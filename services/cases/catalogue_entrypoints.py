@@ -53,7 +53,7 @@ class CatalogueEntrypoints(CasesBase):
 
     @rpc
     def get_guide(self, district: str | None = None) -> dict[str, Any]:
-        """Return what the home page shows everybody (`catalogue.guide`)."""
+        """Return what the home page shows everybody (`catalogue.home_page`)."""
         guide = home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
         return district_selection.local_guide(self.catalogue, guide, district or "")
 
@@ -64,7 +64,7 @@ class CatalogueEntrypoints(CasesBase):
 
     @rpc
     def get_offered_at(self, channel: str, district: str | None = None) -> dict[str, Any]:
-        """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.guide`)."""
+        """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.home_page`)."""
         offered = home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
         return offered | {
             "popular": district_selection.local_links(self.catalogue, offered["popular"], district or "", channel)
@@ -114,8 +114,8 @@ class CatalogueEntrypoints(CasesBase):
     ) -> dict[str, Any]:
         """Return what the page before a form shows: the `item`, and the conditions that this person does not meet.
 
-        `drafts.starting` describes the rest. `registers` are documents from which registries can fill in the whole
-        form, if the item offers that (`drafts.confirming`). `with_known` adds the `known` answers, as
+        `drafts.start_page` describes the rest. `registers` are documents from which registries can fill in the whole
+        form, if the item offers that (`drafts.quick_filing`). `with_known` adds the `known` answers, as
         `get_known_answers` returns them.
         """
         described = self.get_item(item)

@@ -15,8 +15,8 @@ from services.identity.core.identifiers.domain import Particulars
 
 PASSWORD = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
 CLIENT_SECRET = "onehall-demo-secret"  # noqa: S105
-"""The secret of the demo's clients. Only its hash is stored, as for all clients (`sealing.hash_secret`). The secret is
-easy to guess, but it protects only local platforms."""
+"""The secret of the demo's clients. Only its hash is stored, as for all clients (`encryption.hash_secret`). The secret
+is easy to guess, but it protects only local platforms."""
 
 DEPARTMENTS = {
     "civil-affairs": "民政局",

@@ -2,7 +2,7 @@
 re-encrypts them.
 
 Two kinds of encrypted data are not in the list. Identifiers, such as ID numbers, also have a blind index that depends
-on the key, so `persons.key_rotation.reseal` handles them. And the refresh token that follows a used one is encrypted
+on the key, so `persons.key_rotation.reencrypt` handles them. And the refresh token that follows a used one is encrypted
 with the used one, not with this key.
 """
 

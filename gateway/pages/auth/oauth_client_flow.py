@@ -63,7 +63,7 @@ def begin(
     is_retry: bool = False,
 ) -> Response:
     """Begin a sign-in that leads to the page `target`. `acr` is the level of identity assurance that this page needs.
-    With `fresh`, people must sign in even if they are already signed in. `is_again` marks the second attempt, after
+    With `fresh`, people must sign in even if they are already signed in. `is_retry` marks the second attempt, after
     which no further one begins by itself.
 
     The `state` of a sign-in contains its target, so each browser tab ends on the page for which it was opened. All tabs

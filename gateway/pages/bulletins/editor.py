@@ -182,7 +182,7 @@ async def act_on_post(page: ThisPage, bulletin: UUID, post: UUID) -> Response:
 async def draft_page(
     page: Page, bulletin: UUID, errors: dict[str, str] | None = None, status: int = 422, **typed: str
 ) -> Response:
-    """Respond with the page of a bulletin for its department. `faults` has the errors by the ids of their fields, and
+    """Respond with the page of a bulletin for its department. `errors` has messages by the ids of their fields, and
     `typed` what was typed into the fields."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     values: dict[str, Any] = {
@@ -210,8 +210,8 @@ def _form_page(
     *,
     checksums: str,
 ) -> Response:
-    """Respond with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `marks` are
-    checksums of its fields as they are saved in this `revision`."""
+    """Respond with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `checksums` are
+    those of its fields as they are saved in this `revision`."""
     values: dict[str, Any] = {"bulletin": bulletin, "revision": revision, "typed": merged.typed, "faults": errors or {}}
     status = 412 if merged.changed else 422 if errors else 200
     labels = {name: form.label_of(name, page.translate) for name in merged.changed}

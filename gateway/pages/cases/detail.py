@@ -73,7 +73,7 @@ async def show_page(
     """Respond with the page of a case.
 
     `posted` is what was typed into the form with the actions. After an error, the page shows all of it again. `file` is
-    the data that `read_file` returns, if it was already read. `faults` are those that the page shows at fields.
+    the data that `read_file` returns, if it was already read. `errors` are those that the page shows at fields.
     """
     file = file or await read_file(page, number)
     case, item = file["case"], file["item"]

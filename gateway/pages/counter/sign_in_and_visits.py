@@ -263,7 +263,7 @@ def _counter(
     page: Page, status: int = 200, error: str = "", awaited: str = "", card: str = "", message: str = ""
 ) -> Response:
     """Show the page on which a clerk begins a visit. `card` is the encrypted number of a person without an account,
-    whose name the page asks for. `message` is a text about the error, if the usual text of `fault` is not enough."""
+    whose name the page asks for. `message` is a text about the error, if the usual text of `error` is not enough."""
     message = message or (page.word("hall-fault", error) if error else "")
     # do not show the card's data again: the next person at the counter also sees the screen
     return page.render(

@@ -13,7 +13,7 @@ ASK: Final = "ask_for_photo"
 """The value of the button that asks the applicant for the photo."""
 WITH_PHOTO: Final = "_with_photo"
 """The name of a hidden field in open pages from before release 0.4. If a form has it, a case is approved only if the
-photo is there. Today's pages say the same by `granting.SENT`."""
+photo is there. Today's pages say the same by `approval_fields.SENT`."""
 REQUESTED: Final = "case.photo-requested"
 
 

@@ -1,9 +1,9 @@
 """Uploads from a phone: lets people photograph documents with their phone for a form that they fill in at a kiosk,
 which then shows them.
 
-No sign-in is needed, but an upload token, the ticket (`phone_tickets`). With the ticket, the phone can upload pictures
-for the documents that it names, and read how many there are. So somebody who photographs the kiosk's screen learns
-nothing.
+No sign-in is needed, but an upload token, the ticket (`phone_upload_tokens`). With the ticket, the phone can upload
+pictures for the documents that it names, and read how many there are. So somebody who photographs the kiosk's screen
+learns nothing.
 """
 
 from __future__ import annotations

@@ -237,7 +237,7 @@ def _page(
 
 
 def _parts(form: FilledForm, to_ask: set[str]) -> list[Part]:
-    """Return the sections of the form for the page that people confirm. Questions in `asked` are left out, because the
+    """Return the sections of the form for the page that people confirm. Questions in `to_ask` are left out, because the
     page shows them separately. If an ID number occurs several times, it is shown once."""
     parts, read = [], set()
     for section in form.sections:

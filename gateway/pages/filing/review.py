@@ -251,7 +251,7 @@ async def _page(
     posted: FormData | None = None,
     other_person: Mapping[str, tuple[str, str]] | None = None,
 ) -> Response:
-    """Respond with the last page of an application. If the filing was refused, the page shows its `faults`, and
+    """Respond with the last page of an application. If the filing was refused, the page shows its `errors`, and
     otherwise what is still missing in the draft. After `AnsweredTwice`, it shows what this person has typed, and beside
     it what somebody else has saved. If `posted` is given, the page also warns of implausible answers."""
     item, found, translate = opened.item, opened.found["documents"], page.translate

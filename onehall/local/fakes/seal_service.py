@@ -1,5 +1,5 @@
 """The fake service for electronic seals on a local platform. It replaces the city's, and really seals: documents are
-signed with the certificate of an authority that is made at the first seal (`seal_authority`).
+signed with the certificate of an authority that is made at the first seal (`certificate_authority`).
 
 `gateway.official_seals.http_service` describes the interface. `SealService.mood` lets a test choose how it behaves.
 """

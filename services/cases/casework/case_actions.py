@@ -199,8 +199,9 @@ def _apply_answer(
 
 
 def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, str]:
-    """Save the corrected form, and return the consents that have ended by this (`fitting.follow_form`). `item` is the
-    version under which the case was filed, not the newest one."""
+    """Save the corrected form, and return the consents that have ended by this
+    (`invalidation_on_form_change.follow_form`). `item` is the version under which the case was filed, not the newest
+    one."""
     if item.form.groups:
         validation.require_row_ids(form, store.load_form(tx.session, case.number), item.validator)
     form = validation.as_filed(form, item.validator)

@@ -40,8 +40,8 @@ def act_or_decide(
     versions: Versions = None,
     idempotency_key: str | None = None,
 ) -> CaseView:
-    """Do one action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`). If the
-    actor repeats a request that has succeeded, only return the case."""
+    """Do one action on a case, or all actions that lead to a decision in one step (`one_step_decision_path.DECISIONS`).
+    If the actor repeats a request that has succeeded, only return the case."""
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
         return present_after(tx, number, action)
     with reporting_changes(tx, versions):
@@ -96,9 +96,9 @@ def decide_at_once(
 ) -> CaseView:
     """Accept a case, and approve or refuse it, in one step.
 
-    `work.deciding.actions_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
-    the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details` with the
-    acceptance, except those `_OF_DECISION`.
+    `one_step_decision_path.actions_to` returns the actions that this decision (`name`) needs. Each of them gets its own
+    entry in the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details`
+    with the acceptance, except those `_OF_DECISION`.
     """
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     procedure = tx.item(case.item, case.item_version).procedure

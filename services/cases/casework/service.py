@@ -81,7 +81,8 @@ class CaseworkEntrypoints(
         account: dict[str, Any] | None = None,
         idempotency_key: str | None = None,
     ) -> CaseView:
-        """Do an action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`).
+        """Do an action on a case, or all actions that lead to a decision in one step
+        (`one_step_decision_path.DECISIONS`).
 
         `versions` are the versions of the case that the caller has read, as in `If-Match` (RFC 9110, 13.1.1). A
         corrected form is compared with the `account`, the response of `identity.get_known_facts` for the applicant.

@@ -135,7 +135,7 @@ class ServiceItem:
 
     @property
     def is_joint(self) -> bool:
-        """Whether people apply for several items with the one form of this item (`catalogue.parts`)."""
+        """Whether people apply for several items with the one form of this item (`catalogue.joint_parts`)."""
         return "parts" in self.description
 
     @cached_property

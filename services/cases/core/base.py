@@ -82,7 +82,7 @@ class CasesBase(RegionalService):
 
     @contextmanager
     def transaction_of_filer(self, account: Mapping[str, Any] | None = None) -> Iterator[Transaction]:
-        """Open a transaction for an RPC that partners may make, too (`work.people.filer_of`)."""
+        """Open a transaction for an RPC that partners may make, too (`roles.filer_of`)."""
         with self.transaction(account=account) as tx:
             yield tx.acting_as(roles.filer_of(tx.actor))
 

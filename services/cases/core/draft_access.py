@@ -1,6 +1,6 @@
 """Access control for drafts: an actor may use their own, or those of the person for whom they act.
 
-API clients have no drafts, except those of partners (`work.people.filer_of`). Somebody with a mandate for one case has
+API clients have no drafts, except those of partners (`roles.filer_of`). Somebody with a mandate for one case has
 none either, because that case is filed already.
 
 This module also has the locks for filing a draft and for changing what belongs to it.

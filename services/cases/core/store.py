@@ -93,7 +93,7 @@ NOT_OWN: Final = (
     "cases.applicant <> :me AND cases.applicant <> ALL (CAST(:represents AS text[]))"
     " AND :me <> ALL (string_to_array(coalesce(cases.agents, ''), ' '))"
 )
-"""The SQL condition that a case does not count as the officer's own (`work.people.is_own`)."""
+"""The SQL condition that a case does not count as the officer's own (`roles.is_own`)."""
 
 _FIELDS = tuple(field.name for field in fields(Case))
 _CASE = tuple(cases.c[name] for name in _FIELDS)
@@ -155,7 +155,7 @@ _LOAD_TO_SHOW = Prepared(
 )
 # this lock does not block new rows that only refer to the case, such as files
 _LOCK = _LOAD.with_for_update(key_share=True)
-# also loads the case's row of the schedule (`casework/deadline_timers.py`), because one statement is cheaper than two
+# also loads the case's row of the schedule (`handling/deadline_timers.py`), because one statement is cheaper than two
 _LOCK_WITH_CLOCK = _LOAD.add_columns(
     literal_column("(SELECT data FROM schedule WHERE name = 'case-clock' AND key = cases.number)")
 ).with_for_update(key_share=True)
@@ -177,8 +177,8 @@ _HISTORY = Prepared(
 
 
 def is_undone(entry: str) -> str:
-    """Return a condition in SQL: a counter has entered by mistake that documents were handed in (`undoing`). `entry` is
-    the name of the table of the history in the statement."""
+    """Return a condition in SQL: a counter has entered by mistake that documents were handed in (`undo_entry`). `entry`
+    is the name of the table of the history in the statement."""
     return (
         f"EXISTS (SELECT FROM case_history AS undone WHERE undone.number = {entry}.number"
         f" AND undone.event = '{DocumentsUndone.type}'"

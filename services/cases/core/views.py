@@ -88,7 +88,7 @@ def due_view(case: Case) -> DueView:
 
 def promise_view(case: Case, calendar: Calendar, now: datetime) -> DueView:
     """Return the deadline of a case for the applicant. `answer_on` is the day by which they can expect an answer
-    (`clock.answer_day`)."""
+    (`deadlines.answer_day`)."""
     return due_view(case) | {"answer_on": _day(answer_day(case, calendar, now))}
 
 
@@ -108,9 +108,9 @@ def entry_view(
 ) -> HistoryEntry:
     """Return one entry of the shared history. It has the role of the person who acted, but never their account.
 
-    `names` are the names of the reader's colleagues, and of their department's own systems (`handling.staff.names_of`);
-    other readers get none. `requesters` maps the times of some entries to the officers who had asked a colleague for
-    these actions.
+    `names` are the names of the reader's colleagues, and of their department's own systems
+    (`assignable_officers.names_of`); other readers get none. `requesters` maps the times of some entries to the
+    officers who had asked a colleague for these actions.
     """
     view: HistoryEntry = {
         "sequence": entry.sequence,

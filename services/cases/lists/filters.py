@@ -16,7 +16,7 @@ from services.cases.rules.workflow.states import OPEN, STATUSES
 
 FILED, LIMIT, TURN = "filed", "limit", "turn"
 SORTS: Final = (FILED, LIMIT)
-"""The orders that everybody can ask for. Only worklists have the order `TURN` (`lists.turns`)."""
+"""The orders that everybody can ask for. Only worklists have the order `TURN` (`worklist_order`)."""
 STATES: Final = (*STATUSES, "approved", "refused", "open", "ended")
 DUE: Final = ("none", "stopped", "running", "due_soon", "overdue", "escalated")
 ASSIGNED: Final = ("me", "nobody", "colleague")
@@ -58,12 +58,13 @@ class Filters:
     """Only the cases of this finding (`services.cases.reports.findings`). Only those who see a department's cases use
     it."""
     stage: int | None = None
-    """Only cases whose clock runs, and whose deadline has reached this stage (`work.clock`). Only worklists use this
-    filter."""
+    """Only cases whose clock runs, and whose deadline has reached this stage (`workflow.deadlines`). Only worklists use
+    this filter."""
     assignee: str | None = None
     """The account of the officer who has the case. Only worklists use this filter."""
     is_held: bool = False
-    """Only cases whose applicant a request has not reached (`work.reach`). Only worklists use this filter."""
+    """Only cases whose applicant a request has not reached (`undelivered_request_hold`). Only worklists use this
+    filter."""
     today: date | None = None
     """The day for which a worklist is made. Other lists have none."""
 

@@ -43,7 +43,7 @@ _OFFICERS: Final = f"""
     ORDER BY is_system DESC, name, subject LIMIT :most_officers
 """  # noqa: S608 - the text has no user input
 LIST: Final = Prepared("officers", _OFFICERS)
-# the actions of a system are those of its officials, whose subjects begin with the system (`work.people.official_of`)
+# the actions of a system are those of its officials, whose subjects begin with the system (`roles.official_of`)
 WHO_ACTED: Final = """
     CASE WHEN officer.is_system THEN ARRAY(
         SELECT official.subject FROM case_staff AS official

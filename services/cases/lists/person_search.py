@@ -45,7 +45,7 @@ def list_cases_of(
     """Return `{"items", "is_whole"}` with the newest cases, `MAX_LIMIT` at most.
 
     `applicant` is the person's account, or a list of them. With a `reference`, the result also has the cases that
-    somebody may mean by this number or code (`lists.numbers`).
+    somebody may mean by this number or code (`number_search`).
 
     Clerks see the cases of every department. Officers see cases of their own department and cases that were passed to
     it; at a region's hall, only those of that region. Raise `NotPermitted` for anybody who is not staff.

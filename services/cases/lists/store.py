@@ -35,7 +35,7 @@ def _listed(words: Sequence[str]) -> str:
 
 
 IS_HELD: Final = "reach IN ('unreached', 'unnamed') AND answer_by IS NOT NULL"
-"""The SQL condition for `work.reach.is_held`. Its first part is that of the index `cases_unreached`."""
+"""The SQL condition for `undelivered_request_hold.is_held`. Its first part is that of the index `cases_unreached`."""
 _OPEN: Final = f"status IN ({_listed(OPEN)})"
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
@@ -46,7 +46,7 @@ _STATES: Final = {
     "approved": "status = 'closed' AND decision = 'approved'",
     "refused": "status = 'closed' AND decision = 'refused'",
 }
-# the same states as in `work.clock.due_state`
+# the same states as in `deadlines.due_state`
 _DUE: Final = {
     "none": "due_on IS NULL",
     "stopped": f"due_on IS NOT NULL AND clock_from IS NULL AND due_stage < {OVERDUE}",

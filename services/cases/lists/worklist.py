@@ -113,7 +113,7 @@ def list_work(
     sort: str | None = None,
 ) -> dict[str, Any]:
     """List the open cases that the actor's department handles, first those that the actor can work on now
-    (`lists.turns`).
+    (`worklist_order`).
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
@@ -121,7 +121,7 @@ def list_work(
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
     `to-confirm` those for which an officer waits for a colleague
     (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
-    opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`lists.done`).
+    opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`done_today`).
     `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
     `filed`, open cases are listed with the newest first.
 

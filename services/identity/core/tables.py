@@ -46,7 +46,7 @@ accounts = Table(
     Column("language_chosen", Boolean, nullable=False, server_default="false"),
     Column("large_text", Boolean),  # null until the person has chosen
     # only set if the account was closed because it was merged into another account of the same person: the id of that
-    # account, which has all its data now (`persons.joining`)
+    # account, which has all its data now (`persons.account_merge`)
     Column("joined_to", Text),
     Column("staff_number", Text),  # from a sheet of staff, which recognises the person by it
 )

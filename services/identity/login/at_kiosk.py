@@ -37,7 +37,7 @@ def begin(tx: Transaction, phone: str, locale: str) -> str:
     """Send a code for a sign-in at a kiosk by text message, and return the code's id (its challenge), which must be
     sent back with the digits. The response is the same if the number has no account.
 
-    Raise `InvalidInput`, and `TooManyAttempts` in the same cases as `by_code.begin`.
+    Raise `InvalidInput`, and `TooManyAttempts` in the same cases as `by_otp.begin`.
     """
     return by_otp.begin(tx, require_normalized(PHONE, phone), locale, device=None)
 

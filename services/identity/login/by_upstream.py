@@ -63,7 +63,7 @@ def sign_in(
     needs_fresh: bool,
     max_age: int | None = None,
 ) -> dict[str, Any]:
-    """Sign in the person who came back from an upstream. Return the result of `second_step.begin`. If they must answer
+    """Sign in the person who came back from an upstream. Return the result of `two_factor.begin`. If they must answer
     a question first, return `arrival`, a secret by which `get_arrival` finds it. If nobody can be signed in, return
     `refused`, which says why.
 

@@ -17,7 +17,7 @@ from services.identity.login.browser_session import Browser
 
 
 def begin_required_totp(tx: Transaction, pending: str) -> dict[str, str]:
-    """Return a secret and a QR code to set up an authenticator app, like `factors.enrolment.begin_totp`. Raise
+    """Return a secret and a QR code to set up an authenticator app, like `enrolment.begin_totp`. Raise
     `SessionEnded` if the sign-in `pending` has expired or needs no new factor."""
     waiting = two_factor.require_pending(tx, pending)
     if not waiting.must_enrol:
@@ -51,7 +51,7 @@ def finish_required_totp(
 
 def begin_required_passkey(tx: Transaction, pending: str) -> dict[str, str]:
     """Begin to add a passkey during the sign-in. Return `options` for the browser and the id `ceremony`, like
-    `factors.passkeys.begin_registration`. Raise `SessionEnded`, `InvalidInput`."""
+    `passkeys.begin_registration`. Raise `SessionEnded`, `InvalidInput`."""
     waiting = two_factor.require_pending(tx, pending)
     account = identity_store.get_account(tx.session, waiting.subject)
     if not waiting.must_enrol or account is None:

@@ -61,7 +61,7 @@ class TokenFamily:
 
     `dpop_jkt` is the thumbprint of a key. If it is set, the client must prove that it has this key to use the refresh
     tokens (RFC 9449, section 5). `sid` is the browser session in which the person signed in, if there was one. `told`
-    are hashes of the claims that were disclosed to the client (`oauth.disclosures`).
+    are hashes of the claims that were disclosed to the client (`disclosure_log`).
     """
 
     id: str

@@ -88,8 +88,8 @@ class Parameters(OAuth2Payload):
         """Raise `InvalidRequestError` if a parameter appears more than once (RFC 6749, sections 3.1 and 3.2) or
         contains characters that cannot be stored."""
         for name, values in self._datalist.items():
-            # `resource` may appear more than once (RFC 8707, section 2), and the module `resources` reads all its
-            # values
+            # `resource` may appear more than once (RFC 8707, section 2), and the module `resource_indicators` reads all
+            # its values
             if len(values) > 1 and name != "resource":
                 raise InvalidRequestError("A parameter is repeated in the request.")
             if _UNSTORABLE.search(values[0]):

@@ -129,7 +129,7 @@ def _mail_of(headers: Sequence[str], address: str, domain: str) -> str | None:
     """Return our id of the mail that these headers belong to, or None if it is none of ours.
 
     The id is looked for in three places. Feedback reports often lack the recipient, and some mail servers replace our
-    `Message-ID`. But nobody changes the boundary between a mail's parts, which has the id too (`mail_bytes.compose`).
+    `Message-ID`. But nobody changes the boundary between a mail's parts, which has the id too (`mail_mime.compose`).
     """
     by_id = rf"^Message-ID:\s*<({_UUID})@{re.escape(domain)}>"
     by_boundary = rf"\bboundary=\"?=_({_UUID})\b"

@@ -29,7 +29,7 @@ _MAILS = text(
 
 def settle(session: Session, reports: Sequence[Report]) -> Sequence[Any]:
     """Save for each reported mail whether it has arrived. A notification that did not arrive is sent on the next
-    channel, as in `receipts.settle`. A repeated report changes nothing."""
+    channel, as in `delivery_receipts.settle`. A repeated report changes nothing."""
     known = {row.id for row in session.execute(_MAILS, {"ids": [report.delivery for report in reports]})}
     # the first report of a mail counts
     first = {report.delivery: report for report in reversed(reports) if report.delivery in known}

@@ -22,7 +22,7 @@ from services.notify.sender.circuit_breaker import ProviderState
 BATCH_SIZE = 500
 
 # while the same notification may still arrive by another channel, it needs no fallback. If none of its channels works,
-# it leaves all of them at once. Nobody else may settle it concurrently (`deliveries.hold`)
+# it leaves all of them at once. Nobody else may settle it concurrently (`deliveries.lock_notifications`)
 _FAIL_OVERDUE = text(
     f"""
     UPDATE deliveries SET status = 'failed', last_error = :outage WHERE id IN (

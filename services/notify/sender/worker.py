@@ -4,7 +4,7 @@ Deliveries are claimed in one transaction, sent outside of any, and their outcom
 of these processes may run. There are five kinds of failure:
 
 - The message or its address is the cause: it is retried later, or fails.
-- The text is the cause: only messages with that text wait (`refused_texts`).
+- The text is the cause: only messages with that text wait (`rejected_templates`).
 - A mail server refuses everybody: then no address is the cause, and mails wait until it takes one again.
 - The provider is down: it gets no messages for a while, and the next provider of the channel takes the message. If
   there is none, the message waits, and the attempt does not count.

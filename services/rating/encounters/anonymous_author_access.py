@@ -21,8 +21,8 @@ def get_anonymous_rating(tx: Transaction, code: str) -> dict[str, Any]:
     """Return an anonymous rating and the department's answers, for somebody who has the code of the rating. `actions`
     are the replies that they can give now.
 
-    `held` says whether the rating waits for an auditor, or was refused (`bursts`). `pictures` say where the gateway
-    finds the pictures, because the reader is not signed in.
+    `held` says whether the rating waits for an auditor, or was refused (`burst_detection`). `pictures` say where the
+    gateway finds the pictures, because the reader is not signed in.
     """
     rating = _find(tx, code)
     followed = queries.get_for_rater(tx, rating.id) or {"history": [], "actions": []}

@@ -1,5 +1,5 @@
-"""Saves anonymous ratings. Their authors can change them for a day, and nobody else sees them until `detaching` removes
-the connection to the encounter, the time when the author was served.
+"""Saves anonymous ratings. Their authors can change them for a day, and nobody else sees them until `anonymization`
+removes the connection to the encounter, the time when the author was served.
 
 Nothing else is saved in the database. So an encounter that was rated anonymously looks as if it was not rated.
 """

@@ -1,7 +1,7 @@
 """Saves anonymous ratings in the form in which departments read them.
 
 In this form, nothing connects a rating to a person or to the time when they were served. A row has neither a case
-number nor a time. Its id is new and random, and many rows are written together in random order (`detaching`).
+number nor a time. Its id is new and random, and many rows are written together in random order (`anonymization`).
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
 """Stores pending anonymous ratings while their authors can still change them. Each is one row, which names its
 encounter, the time when the author was served.
 
-In the night after that, `detaching` removes the row. Only a mark is left, so that the encounter cannot be rated again.
-The mark is an HMAC with a secret that is in no database, so only the services can tell to which encounter it belongs.
+In the night after that, `anonymization` removes the row. Only a mark is left, so that the encounter cannot be rated
+again. The mark is an HMAC with a secret that is in no database, so only the services can tell to which encounter it
+belongs.
 """
 
 from __future__ import annotations
@@ -86,7 +87,7 @@ def find(session: Session, code_hash: str) -> PendingRating | None:
 
 def list_due(tx: Transaction) -> list[PendingRating]:
     """List the anonymous ratings that nobody can change any more. Those that wait for an auditor are left out
-    (`bursts`)."""
+    (`burst_detection`)."""
     return [pending_of(row) for row in tx.session.execute(_DUE, {"now": tx.now})]
 
 

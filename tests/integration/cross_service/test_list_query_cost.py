@@ -493,7 +493,7 @@ COUNTED_HERE = {
     "list_counter_accounts",
 }
 COUNTED_THERE = {"list_cases", "list_case_rows", "list_own_cases", "list_work", "list_subscriptions"}
-"""The lists that are tested in `cases/test_lists.py`, with all cases of a department."""
+"""The lists that are tested in `lists/test_lists.py`, with all cases of a department."""
 OF_MANY = {"list_known_facts"}
 """The lists that are tested in `identity/test_query_cost.py`, for many accounts at once."""
 OF_AREAS = {

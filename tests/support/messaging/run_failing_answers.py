@@ -1,4 +1,4 @@
-"""A service that behaves like `failing_rating`, and also gets the answers to requests for evidence."""
+"""A service that behaves like `failing_rating_service`, and also gets the answers to requests for evidence."""
 
 from onehall.contracts import topology
 

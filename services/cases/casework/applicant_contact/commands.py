@@ -1,4 +1,5 @@
-"""Holds the applicant's deadline while a request has not reached them, and starts it when it has (`work.reach`)."""
+"""Holds the applicant's deadline while a request has not reached them, and starts it when it has
+(`undelivered_request_hold`)."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ class SecondOfficerEntrypoints(CasesBase):
         versions: list[int] | str | None = None,
         name: str | None = None,
     ) -> dict[str, Any]:
-        """Ask a colleague to confirm an action (`second_officer.domain.ACTS`). Return the `id` of the request.
+        """Ask a colleague to confirm an action (`second_officer.domain.ACTIONS`). Return the `id` of the request.
 
         `name` is the officer's, because the colleague reads who asks.
         """

@@ -37,7 +37,7 @@ _NO_CONTENT_IN_ENGLISH: Final = re.compile(
     "|replace|cancel|change"
 )
 """Words and characters that say nothing about which service somebody needs, or that every second service has. What
-people want to do with a thing is compared by `acts`."""
+people want to do with a thing is compared by `intents`."""
 _NO_CONTENT_MEANINGS: Final = frozenset({"registration", "free"})
 
 Holders = Callable[[str], Mapping[int, float]]

@@ -1,6 +1,6 @@
 """Converts a description to a short source that compiles to the same digest.
 
-Everything that has a meaning is in the source's ordinary keys. What differs only in spelling is left to `patches`.
+Everything that has a meaning is in the source's ordinary keys. What differs only in spelling is left to `merge_patch`.
 """
 
 from __future__ import annotations

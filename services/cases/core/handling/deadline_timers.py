@@ -58,8 +58,8 @@ def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case,
     """Lock a case for an action, and return it with the `versions` that the actor has read.
 
     If the calendar has changed, the case's deadlines are recalculated first, because the action uses the new calendar.
-    This makes a new version of the case, and so does everything else that the clock writes (`outdating`). Neither must
-    stop an actor who has read the version before, so the new version counts as read.
+    This makes a new version of the case, and so does everything else that the clock writes (`staff_version_conflicts`).
+    Neither must stop an actor who has read the version before, so the new version counts as read.
 
     Raise `NotFound` if there is no such case.
     """

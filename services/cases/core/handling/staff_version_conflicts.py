@@ -22,7 +22,7 @@ def versions_read(tx: Transaction, case: Case, versions: Versions) -> Versions:
     """Return the versions that count as read by staff. The current version counts as read if all newer entries only
     report a deadline. The case must be locked.
 
-    The history is read only if the case has changed. The rules for applicants are in `own_acts`.
+    The history is read only if the case has changed. The rules for applicants are in `applicant_version_conflicts`.
     """
     read = _last_read(versions)
     if read is None or read >= case.sequence or CITIZEN in roles.roles_of(tx.actor, case):

@@ -66,7 +66,7 @@ def _is_one(one: Mapping[str, Any], other: Mapping[str, Any], *, is_later: bool)
 
     It does if both are the same kind of document from the same source with the same search keys. A filing names
     documents by code, so the same code is enough, too. For a part that begins later (`is_later`) it is not, because
-    `sharing` gives such a part evidence by kind, not by code.
+    `joint_sharing` gives such a part evidence by kind, not by code.
     """
     if one["document"] == other["document"] and not is_later:
         return True

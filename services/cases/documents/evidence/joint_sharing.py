@@ -1,7 +1,7 @@
 """Shares evidence between the parts of a joint case: a document that several parts need is fetched once.
 
 Each part has its own copy of the evidence. So each part also has its own limits by agreement, history, checks and
-access log. The joint case is locked first and then its cases, as everywhere (`commands.following`).
+access log. The joint case is locked first and then its cases, as everywhere (`casework.dependent_parts`).
 """
 
 from __future__ import annotations

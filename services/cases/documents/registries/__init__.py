@@ -1,2 +1,2 @@
 """The worker process that queries registries for evidence. The questions that it sends are rows in a table of
-`cases.evidence_sources`."""
+`documents.evidence_sources`."""

@@ -1,4 +1,5 @@
-"""Issues the result of a decision, and revokes it. Certificates that replace each other follow `succession`."""
+"""Issues the result of a decision, and revokes it. Certificates that replace each other follow
+`certificate_replacement_rules`."""
 
 from __future__ import annotations
 

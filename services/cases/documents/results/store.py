@@ -194,7 +194,8 @@ def insert(
     replaced_by: str | None = None,
     preferred_at: datetime | None = None,
 ) -> None:
-    """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates (`succession`)."""
+    """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates
+    (`certificate_replacement_rules`)."""
     encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}

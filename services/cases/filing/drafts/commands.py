@@ -54,7 +54,7 @@ def save_draft(
     `is_strict`, `DraftChanged` is raised in this case, and nothing is saved.
 
     The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
-    that no person has typed to the source of their value, one of `catalogue.facts.SOURCES`.
+    that no person has typed to the source of their value, one of `applicant_facts.SOURCES`.
 
     `save` is the id of this save (`domain.SaveId`), if the sender gives it one.
     """

@@ -95,8 +95,8 @@ def list_of_draft(
     """Return every document that a registry can give or has given for the draft. Items without such documents need no
     query.
 
-    `offered` are the documents that can be fetched now (`offering.described`). If somebody acts for the applicant,
-    their access to the registries' responses is logged.
+    `offered` are the documents that can be fetched now (`fetchable_documents.described`). If somebody acts for the
+    applicant, their access to the registries' responses is logged.
     """
     sources = sources_for(tx, item)
     if not sources:

@@ -51,7 +51,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     its answers.
 
     `registers` are the documents that registries can give for it (`drafts.evidence`). `hindrances` are the conditions
-    that its answers do not meet. `costs` are the fees (`catalogue.costs`). The access is logged if the reader is not
+    that its answers do not meet. `costs` are the fees (`catalogue.fees`). The access is logged if the reader is not
     the applicant.
 
     Only clerks get `existing` and `repeats`. `existing` has the person's open applications and valid results for the

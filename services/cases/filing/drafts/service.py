@@ -69,7 +69,7 @@ class DraftEntrypoints(CasesBase):
         id_number: str | None,
         typed: dict[str, Any],
     ) -> dict[str, Any]:
-        """Begin a draft, and query all registries that can fill in a part of it (`drafts.confirming`).
+        """Begin a draft, and query all registries that can fill in a part of it (`drafts.quick_filing`).
 
         `typed` has the answers that the registries need to find the person's documents. `id_number` is the applicant's
         ID number as `identity` has confirmed it.

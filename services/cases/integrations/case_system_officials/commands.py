@@ -149,7 +149,7 @@ def hand_in_for_official(
 
 def _confirmed(tx: Transaction, official_tx: Transaction, confirmed_by: object) -> Transaction:
     """Return the transaction of the action. If a second official has confirmed it, the second is the actor and the
-    first is `asked_by`, as for two officers of this platform (`taking_back`)."""
+    first is `asked_by`, as for two officers of this platform (`second_officer_confirmation`)."""
     if confirmed_by is None:
         return official_tx
     second = in_name_of(tx, confirmed_by, SECOND)

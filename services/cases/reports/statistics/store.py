@@ -208,7 +208,7 @@ _COUNT_OPEN = text(
 def count_open(session: Session, now: datetime) -> None:
     """Count the open cases of all departments, unless a replica has just counted them or is counting now.
 
-    A case counts for the department that works on it. `due` is the state of its deadline, as in `clock.due_state`.
+    A case counts for the department that works on it. `due` is the state of its deadline, as in `deadlines.due_state`.
     """
     if session.execute(_TURN, {"before": now - OPEN_COUNT_TTL}).first() is not None:
         session.execute(_COUNT_OPEN)

@@ -66,9 +66,10 @@ class Details:
     `to` is a department, a step or a colleague's account, depending on the action. `tracking` is the tracking number of
     a letter or parcel. `seen` are documents whose originals staff have seen. If `seen` is given, no other document may
     be missing. `with_photo` says that a case is approved only if the photo that its certificate shows is there. `newer`
-    says what happens to a certificate of a later application (`results.succession`). `granted` is what the result says
-    besides the applicant's answers, or None if the actor does not know of it (`results.granting`). `appointment` is the
-    one for which a case is suspended. `on_paper` says that staff have seen what a step asks the applicant to upload.
+    says what happens to a certificate of a later application (`certificate_replacement_rules`). `granted` is what the
+    result says besides the applicant's answers, or None if the actor does not know of it (`results.granted_fields`).
+    `appointment` is the one for which a case is suspended. `on_paper` says that staff have seen what a step asks the
+    applicant to upload.
     """
 
     missing: tuple[Missing, ...] = ()

@@ -26,8 +26,8 @@ class Case:
     is the last of `answer_days` working days after `answer_from`. `joint` is the number of the joint case that it
     belongs to.
 
-    `reach` says whether the request has reached the applicant (`work.reach`). It is None if a message has, and until
-    something else is known.
+    `reach` says whether the request has reached the applicant (`undelivered_request_hold`). It is None if a message
+    has, and until something else is known.
 
     `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,
     except those about ratings.

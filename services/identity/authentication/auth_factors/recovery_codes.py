@@ -17,7 +17,7 @@ def hash_code(subject: str, code: str) -> str:
     """Return the hash under which a recovery code is stored. It also covers the account's id, so that the same code has
     another hash for another person.
 
-    A recovery code is too long to be guessed. So a plain SHA-256 is enough (`sealing.hash_secret`), and wrong answers
-    are not counted.
+    A recovery code is too long to be guessed. So a plain SHA-256 is enough (`encryption.hash_secret`), and wrong
+    answers are not counted.
     """
     return hash_secret(f"{subject}:{typed.code(code)}")

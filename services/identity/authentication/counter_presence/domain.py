@@ -18,8 +18,8 @@ LIFETIME = timedelta(minutes=2)
 second."""
 
 MAX_UNKNOWN = 20
-"""How many unknown ID numbers one clerk can read within `device.domain.ATTEMPTS_WINDOW`. This is enough, because a card
-reader seldom makes errors."""
+"""How many unknown ID numbers one clerk can read within `device_flow.domain.ATTEMPTS_WINDOW`. This is enough, because a
+card reader seldom makes errors."""
 
 ID_NUMBER = "id-number"
 CODE = "code"

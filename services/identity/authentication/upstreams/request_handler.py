@@ -60,7 +60,7 @@ ResultT = TypeVar("ResultT")
 
 
 class StaffRules(Protocol):
-    """The rules by which the groups of an upstream give roles (`staff.office_rules.Rules`)."""
+    """The rules by which the groups of an upstream give roles (`role_mapping_rules.Rules`)."""
 
     @property
     def covers_sub_departments(self) -> bool: ...

@@ -32,7 +32,7 @@ class Account:
     `department`, and a clerk works at their `hall` (`accounts.roles`). `assurance` says how well the person's identity
     was checked (see the module `assurance`).
 
-    `paused_roles` come from an external login that no longer accepts the person's token (`staff.offices`). They grant
+    `paused_roles` come from an external login that no longer accepts the person's token (`staff.role_sync`). They grant
     nothing, but the person is still staff, so the stricter rules for signing in apply.
 
     The phone number, email address and ID number are not in this class. They are encrypted in the database, and

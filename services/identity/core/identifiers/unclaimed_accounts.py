@@ -1,5 +1,5 @@
 """Finds unclaimed accounts, which a partner, the import of running cases, or a counter has created for somebody who was
-not there (`persons.opening`).
+not there (`persons.account_provisioning`).
 
 Their ID number is saved, but not confirmed, so its owner can still use it for an account of their own. Only these
 accounts are found by such a number: in all others, people may have entered the number of somebody else.

@@ -32,7 +32,7 @@ class TokenExchangeGrant(BaseGrant, TokenEndpointMixin):
         if data.get("requested_token_type", ACCESS_TOKEN) != ACCESS_TOKEN:
             raise InvalidRequestError(f"The 'requested_token_type' must be {ACCESS_TOKEN}.")
         # `audience` is the name of the server for which the token is meant (RFC 8693, section 2.1). `resource` is its
-        # URI, which `resources.require_served` checks
+        # URI, which `resource_indicators.require_served` checks
         if data.get("audience", AUDIENCE) != AUDIENCE:
             raise InvalidTarget("The audience is unknown, or this grant gives no tokens for it.")
 

@@ -38,7 +38,7 @@ def find_applicant(call: Call, number: object) -> str | None:
 
 def find_applicants(call: Call, number: object) -> list[str]:
     """Return the permanent ids of the accounts that belong to this ID number or phone number. The first is the one that
-    has confirmed it. Others were opened for its owner by partners (`identifiers.opened`).
+    has confirmed it. Others were opened for its owner by partners (`unclaimed_accounts`).
 
     Only officers of a department and clerks may search, and not while they act for another person. Raise `NotPermitted`
     for others, `TooManyAttempts`, or `InvalidInput` if the text is not such a number.

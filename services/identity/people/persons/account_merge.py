@@ -109,7 +109,7 @@ def record_merge(tx: Transaction, subject: str) -> None:
 
 
 def merge_unclaimed(tx: Transaction, document: tuple[str, str], seen: str | None = None) -> str | None:
-    """A partner or an import of cases may have opened accounts for the owner of this document (`identifiers.opened`).
+    """A partner or an import of cases may have opened accounts for the owner of this document (`unclaimed_accounts`).
     Merge them into the account that has confirmed the document. Return that account, or None if nothing was merged.
 
     `seen` is the account whose owner was just seen with the document, by a clerk or an external login. Without it, a

@@ -3,7 +3,7 @@ who have none.
 
 A partner has seen the person's card, a department has known them in its legacy system, or somebody has brought their
 written authority to a counter. But nobody has proved here who they are. So such an account does not reserve the ID
-number (`identifiers.opened`), and nobody can sign in to it. Its owner can still confirm the number in an account of
+number (`unclaimed_accounts`), and nobody can sign in to it. Its owner can still confirm the number in an account of
 their own. The cases move there when a clerk or an external login has seen the person (`merge_unclaimed`).
 """
 

@@ -27,8 +27,8 @@ def begin(tx: Transaction, secret: str, kind: str, said: str) -> str:
     returns the code's id (its challenge).
 
     If the new address belongs to another person, it gets a message that says so instead of a code (see the module
-    `contact_claims`). `kind` is `email` or `phone`, and `said` is the address as it was entered. Raise `SessionEnded`,
-    `SignInTooOld`, `InvalidInput`, `TooManyAttempts`.
+    `contact_in_use_notices`). `kind` is `email` or `phone`, and `said` is the address as it was entered. Raise
+    `SessionEnded`, `SignInTooOld`, `InvalidInput`, `TooManyAttempts`.
     """
     account = _require_owner(tx, secret).account
     if kind not in CHANNEL_OF:

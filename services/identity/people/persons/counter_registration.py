@@ -1,7 +1,7 @@
 """Lets a clerk open an account for a person at the counter who has none, with the data on their card.
 
 A name and a number alone do not prove who somebody is. So nobody can sign in to the account until a clerk has seen the
-card again (`recovery.assisted`, `persons.joining`).
+card again (`account_recovery.assisted`, `persons.account_merge`).
 """
 
 from __future__ import annotations

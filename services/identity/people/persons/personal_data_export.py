@@ -78,7 +78,7 @@ EXPORTED_TABLES: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.va
     identifiers.name,
     assurance_changes.name,
     postal_addresses.name,
-    # these rows are added to the export by `look_reports.queries.list_own`
+    # these rows are added to the export by `access_disputes.queries.list_own`
     reports.name,
 }
 """The names of all tables whose rows people get in their data export."""

@@ -1,5 +1,6 @@
-"""Use cases that need the population register. The gateway asks the register (`registry_requests`), so each of them is
-called twice: first it returns the encrypted request (`question`), and then, with the response, the result."""
+"""Use cases that need the population register. The gateway asks the register (`encrypted_registry_requests`), so each
+of them is called twice: first it returns the encrypted request (`question`), and then, with the response, the
+result."""
 
 from __future__ import annotations
 

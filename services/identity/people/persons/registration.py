@@ -2,7 +2,7 @@
 their name, a password and the number of their identity document.
 
 To prevent account enumeration, each step does the same, whether an address already has an account or not. If it has
-one, only a message to that address says so (see the module `contact_claims`).
+one, only a message to that address says so (see the module `contact_in_use_notices`).
 """
 
 from __future__ import annotations
@@ -95,8 +95,8 @@ def finish_registration(call: Call, secret: str, details: dict[str, str]) -> Acc
     """Create the account of a person who registers, and return it. The phone number and email address are already
     confirmed. A register or a clerk confirms the identity document later.
 
-    `details` is what the person has entered: `password`, `name` and `id_number`. `document` is the kind of identity
-    document, if it is not a citizen's identity card. `username` is there only if the gateway still asks for one.
+    `details` is what the person has entered: `password`, `name` and `id_number`. Its `document` is the kind of identity
+    document, if it is not a citizen's identity card. It has a `username` only if the gateway still asks for one.
 
     Raise `NotFound` unless each address of the registration is proved. Raise `UsernameTaken`, or `InvalidInput`, for
     example if another person has confirmed an address in the meantime.

@@ -2,7 +2,7 @@
 
 Nobody has seen the person's face. So an account that is opened in this way is like one that a partner has opened: it
 does not reserve the ID number, nobody can sign in to it, and it does not get the level of assurance for people who were
-seen in person (`persons.opening`).
+seen in person (`persons.account_provisioning`).
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 """Every form of every template has what the gateway adds to it after rendering.
 
-The gateway finds forms with regular expressions (`form_tags`, `unsent`), so a harmless change of a template could make
-it miss one. Here each template is rendered with all its branches at once, and an HTML parser looks for what is missing.
+The gateway finds forms with regular expressions (`form_rewriting`, `form_recovery`), so a harmless change of a template
+could make it miss one. Here each template is rendered with all its branches at once, and an HTML parser looks for what
+is missing.
 """
 
 from __future__ import annotations
