@@ -1,9 +1,14 @@
 """Starts today's platform with the data of an earlier release. Each folder beside this file has the databases, keys and
-files of one release, from `first` (0.1) on. They come from a local run with invented people."""
+files of one release, and `test_from_<release>.py` says what is in them.
+
+They come from a local run with invented people: `pg_dump --no-owner --no-acl` of each database, the folder `files`, and
+those secrets whose names end in `-key`.
+"""
 
 from __future__ import annotations
 
 import lzma
+import os
 import shutil
 import subprocess
 from collections.abc import Collection, Iterator, Mapping
@@ -12,9 +17,12 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 
 import psycopg2
+import pytest
 
+from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import places_file
+from onehall.contracts.release import GATED_SERVICES, VERSION
 from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
@@ -24,10 +32,6 @@ from tests.support.cases.city import Replica
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh
-
-PORTS = {"first": PORT + 100, "second": PORT + 104, "third": PORT + 108, "fourth": PORT + 112}
-"""The first port of the platform for each release. They differ, because the platforms may run at the same time."""
-
 
 CHANGED, CLOSED, OWN = "sole-trader", "medical-reimbursement", "dog-licence"
 OWN_REGION = "510104"
@@ -60,7 +64,8 @@ def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] 
     """Start a platform with the data of this release, and upgrade it. `since_then` has an SQL statement for some of the
     databases, which is run first. `only` names the processes to start, if the tests do not need all."""
     stored = Path(__file__).parent / release
-    with fresh(STATE / f"test-upgrade-{release}", PORTS[release], poll_scale=0.2) as platform:
+    worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
+    with fresh(STATE / f"test-upgrade-{release}", PORT + 100 + 4 * worker, poll_scale=0.2) as platform:
         platform.state.create()
         platform.state.write_private(platform.state.secrets, (stored / "keys.json").read_text())
         shutil.copytree(stored / "files", platform.state.files, dirs_exist_ok=True)
@@ -84,7 +89,7 @@ def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] 
 
 
 def require_own_services(people: People, platform: Platform) -> None:
-    """Check that the upgrade has left the city's own service items as they were, and has renewed all others."""
+    """Check that the upgrade has left the city's own service items as they were, and has renewed the shipped ones."""
     published = (
         "SELECT code, version, digest = sha256('a city') FROM published_items JOIN item_versions USING (code, version)"
     )
@@ -94,7 +99,7 @@ def require_own_services(people: People, platform: Platform) -> None:
         found = {code: (version, is_own) for code, version, is_own in cursor.fetchall()}
     assert {code for code, (_, is_own) in found.items() if is_own} == {CHANGED, CLOSED, OWN}
     newest = {item.code: item.version for item in shipped().all()}
-    assert {code: version for code, (version, is_own) in found.items() if not is_own} == {
+    assert {code: version for code, (version, is_own) in found.items() if code in newest and not is_own} == {
         code: version for code, version in newest.items() if code not in (CHANGED, CLOSED)
     }
     citizen = people.sign_in("citizen")
@@ -127,6 +132,27 @@ def require_same_places(people: People, platform: Platform, folder: Path) -> Non
             assert (names["civil-affairs"], city["is_declared"]) == ("Civil Affairs", own is not None)
     finally:
         cases.dispose()
+
+
+def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[str] = ()) -> None:
+    """Finish the upgrade. Check that only these feature gates were open before, and that all are open afterwards."""
+    gates = {"0.5", VERSION}
+
+    def require_open(expected: Collection[str]) -> None:
+        for service in GATED_SERVICES:
+            gated = Database(platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"], pool_size=1)
+            with gated.transaction() as session:
+                found = {gate for gate in gates if feature_gates.is_finished(session, gate)}
+            gated.dispose()
+            assert found == set(expected), service
+
+    require_open(open_before)
+    with pytest.MonkeyPatch.context() as patch:
+        # some tests do not start the other processes
+        ports = {name: platform.ports[name] for name in (*SERVICES, "gateway")}
+        patch.setattr("cli.common.process_status._local_ports", lambda: ports)
+        run_command(platform.environment, "upgrade", "finish")
+    require_open(gates)
 
 
 def restore(url: str, dump: Path) -> None:

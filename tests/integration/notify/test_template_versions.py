@@ -160,14 +160,14 @@ def test_messages_with_current_templates_cost_one_statement(inbox: Inbox) -> Non
 @pytest.mark.parametrize(
     ("released", "content"),
     [
-        ("first", "has been approved, and the case is closed."),
-        ("second", "what comes next on the page of your application"),
+        ("0.1", "has been approved, and the case is closed."),
+        ("0.2", "what comes next on the page of your application"),
     ],
 )
 def test_messages_of_released_commits_show_what_they_showed(
     released: str, content: str, servers: Platform, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    name, password = f"onehall_told_{released}", secrets.token_urlsafe()
+    name, password = f"onehall_told_{released.replace('.', '_')}", secrets.token_urlsafe()
     local.provide(servers.ports["database"], servers.secret["database"], {name: password})
     url = f"postgresql://{name}:{password}@127.0.0.1:{servers.ports['database']}/{name}"
     monkeypatch.setenv("ONEHALL_NOTIFY_DATABASE_URL", url)

@@ -1,4 +1,4 @@
-"""Today's platform opens everything that the third release has stored: the cases of `make demo`, cases that wait for
+"""Today's platform opens everything that release 0.3 has stored: the cases of `make demo`, cases that wait for
 somebody, a draft with a document, a mandate, and the consents to a dynamically registered client."""
 
 from __future__ import annotations
@@ -6,8 +6,12 @@ from __future__ import annotations
 import httpx2
 import pytest
 
-from tests.released.release_data import require_own_services, require_same_places, upgraded
-from tests.support.factories.demo_users import People
+from tests.released.release_data import (
+    require_gates_open_at_finish,
+    require_own_services,
+    require_same_places,
+    upgraded,
+)
 from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
@@ -40,15 +44,8 @@ case would lapse because nobody has sent the correction, and mandates and consen
 
 @pytest.fixture(scope="module")
 def platform():
-    with upgraded("third", SINCE_THEN) as started:
+    with upgraded("0.3", SINCE_THEN) as started:
         yield started
-
-
-@pytest.fixture(scope="module")
-def people(platform):
-    people = People(platform)
-    yield people
-    people.leave()
 
 
 @pytest.mark.parametrize(
@@ -116,3 +113,7 @@ def test_third_party_client_keeps_its_grant_without_staff_rights(platform, conse
     )
     response = httpx2.get(f"{base}/api/v1/cases/{APPROVED}", headers={"Authorization": f"Bearer {token}"})
     assert response.status_code == cases
+
+
+def test_new_features_wait_until_the_upgrade_is_finished(platform):
+    require_gates_open_at_finish(platform)

@@ -1,4 +1,4 @@
-"""Today's platform opens everything that the second release has stored: the cases of `make demo`, a message, a draft,
+"""Today's platform opens everything that release 0.2 has stored: the cases of `make demo`, a message, a draft,
 and ratings.
 
 The anonymous ratings of that release are as anonymous as today's
@@ -12,8 +12,12 @@ from contextlib import closing
 import psycopg2
 import pytest
 
-from tests.released.release_data import require_own_services, require_same_places, upgraded
-from tests.support.factories.demo_users import People
+from tests.released.release_data import (
+    require_gates_open_at_finish,
+    require_own_services,
+    require_same_places,
+    upgraded,
+)
 from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
@@ -32,15 +36,8 @@ answered message would be closed."""
 
 @pytest.fixture(scope="module")
 def platform():
-    with upgraded("second", SINCE_THEN) as started:
+    with upgraded("0.2", SINCE_THEN) as started:
         yield started
-
-
-@pytest.fixture(scope="module")
-def people(platform):
-    people = People(platform)
-    yield people
-    people.leave()
 
 
 def test_the_history_has_what_followed_a_bad_rating(people):
@@ -89,3 +86,7 @@ def test_new_case_can_be_filed_and_closed(people):
     number = people.file().raise_for_status().json()["number"]
     people.close(number)
     assert people.history(number)[-1]["event"] == "case.closed"
+
+
+def test_new_features_wait_until_the_upgrade_is_finished(platform):
+    require_gates_open_at_finish(platform)

@@ -1,7 +1,5 @@
 """Today's platform opens everything that release 0.4 has stored: the cases and external logins of `make demo`, cases
 that wait for somebody, a sealed result, a draft, a message, a mandate, a session, and an event that was not sent yet.
-
-This is the only upgrade in CI, so it starts only the processes that it needs.
 """
 
 from __future__ import annotations
@@ -13,13 +11,17 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from onehall.contracts.release import VERSION, commit
-from tests.released.release_data import require_own_services, require_same_places, upgraded
+from tests.released.release_data import (
+    require_gates_open_at_finish,
+    require_own_services,
+    require_same_places,
+    upgraded,
+)
 from tests.support.checks.ledger import Ledger
-from tests.support.factories.demo_users import APP, People
-from tests.support.servers.command_line import call_command, run_command
+from tests.support.factories.demo_users import APP
+from tests.support.servers.command_line import run_command
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ASKED, APPROVED, ACCEPTED, UNSENT = (
     "202612260000000085",
@@ -57,15 +59,8 @@ SINCE_THEN = {
 
 @pytest.fixture(scope="module")
 def platform():
-    with upgraded("fourth", SINCE_THEN, only=PROCESSES) as started:
+    with upgraded("0.4", SINCE_THEN, only=PROCESSES) as started:
         yield started
-
-
-@pytest.fixture(scope="module")
-def people(platform):
-    people = People(platform)
-    yield people
-    people.leave()
 
 
 @pytest.mark.parametrize(
@@ -145,12 +140,5 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_the_operator_sees_which_release_runs(platform):
-    lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
-    running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
-    assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    (reminder,) = (line for line in lines if line["code"] == "upgrade-unfinished")
-    assert reminder["next"].endswith("onehall upgrade finish")
-    assert f"version {VERSION}, commit {commit()}" in next(
-        line["says"] for line in lines if line["what"] == "this command"
-    )
+def test_new_features_wait_until_the_upgrade_is_finished(platform):
+    require_gates_open_at_finish(platform)

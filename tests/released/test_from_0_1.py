@@ -1,4 +1,4 @@
-"""Today's platform opens everything that the first release has stored: the cases of `make demo`, and one draft."""
+"""Today's platform opens everything that release 0.1 has stored: the cases of `make demo`, and one draft."""
 
 from __future__ import annotations
 
@@ -13,8 +13,12 @@ import pytest
 from chassis.migrate import migrate
 from onehall.contracts.topology import SERVICES
 from onehall.local import database
-from tests.released.release_data import require_own_services, require_same_places, upgraded
-from tests.support.factories.demo_users import People
+from tests.released.release_data import (
+    require_gates_open_at_finish,
+    require_own_services,
+    require_same_places,
+    upgraded,
+)
 from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
@@ -43,20 +47,13 @@ SINCE_THEN = {
         " SELECT DISTINCT recipient, 'zh-Hant', ARRAY['mail'] FROM messages WHERE number = '202612200000000057'"
     ),
 }
-"""SQL statements that change the databases of the first release before they are upgraded."""
+"""SQL statements that change the databases of release 0.1 before they are upgraded."""
 
 
 @pytest.fixture(scope="module")
 def platform():
-    with upgraded("first", SINCE_THEN) as started:
+    with upgraded("0.1", SINCE_THEN) as started:
         yield started
-
-
-@pytest.fixture(scope="module")
-def people(platform):
-    people = People(platform)
-    yield people
-    people.leave()
 
 
 def events(people, number):
@@ -145,3 +142,7 @@ def schema(url):
     lines = subprocess.run(dump, capture_output=True, text=True, check=True).stdout.splitlines()
     plain = (re.sub(r"CONSTRAINT \w+ NOT NULL", "NOT NULL", line) for line in lines)
     return [line for line in plain if not line.startswith(("\\restrict", "\\unrestrict"))]
+
+
+def test_new_features_wait_until_the_upgrade_is_finished(platform):
+    require_gates_open_at_finish(platform)
