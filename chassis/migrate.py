@@ -14,6 +14,7 @@ import psycopg2
 from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
+from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
 from onehall.contracts import release, topology
@@ -153,7 +154,14 @@ def _configuration(service: str, connection: Connection) -> Config:
 
 
 def main() -> None:
-    for service in sys.argv[1:] or topology.SERVICES:
+    services = sys.argv[1:] or topology.SERVICES
+    existing = [service for service in services if _stored(service)]
+    if any(_is_behind(service) for service in existing):
+        try:
+            require_supported_skew(existing)
+        except OlderReleaseMayRun as error:
+            sys.exit(f"error: {error}")
+    for service in services:
         migrate(service)
         stored, newest = _stored(service), _newest(service)
         state = "up to date" if stored == newest else f"of a later release ({stored}, ours is {newest}), and stays so"

@@ -19,6 +19,9 @@ docker info >/dev/null 2>&1 || fail "Docker does not run, or you may not use it:
 the volumes that this names: docker volume ls --filter label=com.docker.compose.project=onehall"
 whole compose/
 
+[ ! -e "$target/.env" ] || echo "You can roll back only to the previous release. From an older one, back up, and run \
+docker compose down before you start this one: docs/operate/install/upgrade.md#from-an-older-release"
+
 for image in compose/images/*.tar; do docker load --quiet --input "$image"; done
 mkdir -p "$target"
 # the containers read these files as other users, whatever rights this machine or a memory stick would give them

@@ -12,6 +12,9 @@ from pathlib import Path
 VERSION = "0.6.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
+PREVIOUS = "0.5"
+"""The only release that can run beside this one, and to which operators can roll back."""
+
 GATED_SERVICES = ("cases", "identity")
 """The services with features that wait for `onehall upgrade finish` (`chassis.db.feature_gates`)."""
 

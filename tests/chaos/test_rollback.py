@@ -1,22 +1,17 @@
-"""Rollback: people work with today's platform while it goes back to a released version, as the guide says, and is
+"""Rollback: people work with today's platform while it goes back to the previous release, as the guide says, and is
 upgraded again later."""
 
 from __future__ import annotations
 
 import gc
-import re
 from contextlib import ExitStack
 
 import httpx2
 import pytest
-import yaml
 
-from bench.released.versions import RELEASED
 from onehall.contracts import topology
-from onehall.contracts.release import GATED_SERVICES
-from onehall.local.state import ROOT
 from tests.chaos.support.load import under_load
-from tests.chaos.support.rolling_upgrade import Rolling, has_history_of, released, today
+from tests.chaos.support.rolling_upgrade import Rolling, previous, today
 from tests.conftest import PORT, STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People
@@ -26,32 +21,21 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
-ROLLBACK_OVERRIDE = re.search(
-    r"```yaml\n(services:.*?)```", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.DOTALL
-)[1]
-"""The file `back.yml` in the guide."""
-NEED_OVERRIDE = RELEASED[:3]
-"""The releases whose migration fails on a newer schema."""
 
-
-@pytest.mark.parametrize("commit", RELEASED)
-def test_a_rollback_under_load_loses_and_duplicates_nothing(commit):
-    if not has_history_of(commit):
-        pytest.skip(f"the history of this checkout does not reach back to {commit}")
-    with fresh(STATE / f"test-back-to-{commit}", PORT + 120) as platform, ExitStack() as stack:
+def test_a_rollback_under_load_loses_and_duplicates_nothing():
+    with fresh(STATE / "test-rollback", PORT + 120) as platform, ExitStack() as stack:
         platform.up_servers()
+        old = previous(platform)
+        old.run("chassis.migrate")
+        old.run("cli", "demo", "seed")
+        new = today(platform)
         platform.migrate()
-        # only an upgrade that is not finished can be rolled back
-        for service in GATED_SERVICES:
-            assert Ledger(platform, {}).query(service, "DELETE FROM finished_releases RETURNING version")
-        run_command(platform.environment, "demo", "seed")
-        old, new = released(commit, platform), today(platform)
         processes = Rolling(platform, replicas=1)
         stack.enter_context(processes.open())
         processes.start(new, new.programs)
         people, ledger = People(platform), Ledger(platform, {})
         stack.callback(people.leave)
-        pass_migration(old, ledger, commit)
+        pass_migration(old, ledger)
         with under_load(people, concurrency=2) as load:
             for name in ("gateway", *(name for name in old.programs if name != "gateway")):
                 processes.roll(old, [name], lambda: None)
@@ -70,16 +54,12 @@ def test_a_rollback_under_load_loses_and_duplicates_nothing(commit):
     gc.collect()
 
 
-def pass_migration(old, ledger, commit):
+def pass_migration(old, ledger):
     """Do what the guide says for Compose, whose containers wait for the migration of the previous release."""
 
     def revisions():
         return [ledger.query(service, "SELECT version_num FROM alembic_version") for service in topology.SERVICES]
 
     before = revisions()
-    if commit in NEED_OVERRIDE:
-        service = yaml.safe_load(ROLLBACK_OVERRIDE)["services"]["migrate"]
-        assert "Can't locate revision" in old.execute(*service["entrypoint"])
-    else:
-        old.run("chassis.migrate")
+    old.run("chassis.migrate")
     assert revisions() == before

@@ -12,9 +12,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bench.released.versions import RELEASED
 from onehall.local.state import ROOT
-from tests.chaos.support.rolling_upgrade import has_history_of
+from tests.chaos.support.rolling_upgrade import find_previous_commit
 from tests.conftest import STATE
 from tests.kubernetes.cluster import binaries, cluster
 
@@ -56,10 +55,9 @@ def kubernetes(tmp_path_factory):
         yield os.environ | environment
 
 
-@pytest.mark.parametrize("commit", RELEASED)
-def test_released_platform_is_upgraded_by_one_command_and_can_be_rolled_back(commit, kubernetes, tmp_path):
-    if not has_history_of(commit):
-        pytest.skip(f"this checkout has no commit {commit}")
+@pytest.mark.parametrize("options", [[], ["--stop"]], ids=["rolling", "stopped"])
+def test_the_previous_release_is_upgraded_by_one_command_and_can_be_rolled_back(options, kubernetes, tmp_path):
+    commit = find_previous_commit()
 
     def run(*command: str | Path) -> str:
         done = subprocess.run(
@@ -78,8 +76,10 @@ def test_released_platform_is_upgraded_by_one_command_and_can_be_rolled_back(com
         run("kubectl", "-n", "onehall", "rollout", "status", "deployment", "--timeout=5m")
         # the second time, all steps are done again, which does no harm
         for _ in range(2):
-            assert run("sh", "deploy/k8s/upgrade.sh", new).rstrip().endswith("(docs/operate/run/runbook.md).")
+            assert run("sh", "deploy/k8s/upgrade.sh", new, *options).rstrip().endswith("(docs/operate/run/runbook.md).")
         deployed = json.loads(run("kubectl", "-n", "onehall", "get", "deployments", "-o", "json"))["items"]
+        idle = [deployment["metadata"]["name"] for deployment in deployed if not deployment["spec"]["replicas"]]
+        assert idle == ["seals-cases"]
         templates = {each["metadata"]["name"]: each["spec"]["template"]["spec"] for each in deployed}
         assert {each["containers"][0]["image"].rpartition(":")[2] for each in templates.values()} == {NEW}
         there = {

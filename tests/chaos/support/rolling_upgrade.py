@@ -13,7 +13,9 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from bench.released.versions import all_versions
+import pytest
+
+from bench.released.versions import RELEASED, all_versions
 from onehall.contracts import topology
 from onehall.contracts.events import EVENTS
 from onehall.local import health_check
@@ -36,17 +38,14 @@ _DESCRIBE_RELEASE = """
 import json, sys
 from pathlib import Path
 from contracts.events import EVENTS
-try:
-    from onehall.local.platform import Platform
-except ModuleNotFoundError:
-    from deploy.local.platform import Platform
+from onehall.local.platform import Platform
 platform = Platform(Path(sys.argv[1]), int(sys.argv[2]))
 programs = {each.name: [each.command, each.ready, dict(each.environment)] for each in platform.programs if each.ready}
 events = [event.type for event in EVENTS]
 print(json.dumps({"environment": platform.environment, "programs": programs, "events": events}))
 """
-"""It runs in the release's own checkout: what each of its processes is started with, and which events it knows. The
-first release had the module elsewhere. Only processes of ours have a readiness path."""
+"""It runs in the release's own checkout: what each of its processes is started with, and which events it knows.
+Only processes of ours have a readiness path."""
 
 
 @dataclass(frozen=True)
@@ -60,25 +59,21 @@ class Release:
 
     def run(self, *module: str) -> None:
         """Run `python -m <module>` of this release to its end."""
-        self.execute("python", "-m", *module)
-
-    def execute(self, *command: str) -> str:
-        """Run a command as in this release's container, and return its stderr."""
         done = subprocess.run(
-            command,
+            [_python(self.folder), "-m", *module],
             cwd=self.folder,
-            env=_not_ours() | self.environment | {"PATH": f"{self.folder / '.venv' / 'bin'}:{os.environ['PATH']}"},
+            env=_not_ours() | self.environment,
             capture_output=True,
             text=True,
             timeout=SLOW,
             check=False,
         )
         assert done.returncode == 0, done.stderr
-        return done.stderr
 
 
-def released(name: str, platform: Platform) -> Release:
-    """The commit `name` with all that it needs, for the servers of `platform`."""
+def previous(platform: Platform) -> Release:
+    """The previous release with all that it needs, for the servers of `platform`."""
+    name = find_previous_commit()
     state = platform.state.folder
     version = next(each for each in all_versions(state.parent, 0) if each.name == name)
     version.set_up()
@@ -87,10 +82,13 @@ def released(name: str, platform: Platform) -> Release:
     return Release(version.folder, **json.loads(result.stdout))
 
 
-def has_history_of(commit: str) -> bool:
-    """A shallow clone lacks what was released."""
+def find_previous_commit() -> str:
+    """Return the commit of the previous release. Skip the test in a shallow clone that lacks it."""
+    commit = RELEASED[-1]
     command = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
-    return subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode == 0
+    if subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode:
+        pytest.skip(f"the history of this checkout does not reach back to {commit}")
+    return commit
 
 
 def today(platform: Platform) -> Release:

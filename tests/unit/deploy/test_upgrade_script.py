@@ -25,6 +25,7 @@ def asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
             case "$*" in
             # the pod of the job runs for the first three looks
             *.ready*) [ "$(grep -c ready {tmp_path}/asked)" -gt 3 ] || echo 1 ;;
+            *"get pods"*) [ "$(grep -c "get pods" {tmp_path}/asked)" -gt 2 ] || echo pod/cases ;;
             *conditions*) [ "$(grep -c conditions {tmp_path}/asked)" -le "$LOOKS" ] || echo "$STATE" ;;
             esac
             """,
@@ -92,6 +93,23 @@ def test_it_stops_if_the_databases_cannot_be_migrated(
     assert "logs job/migrate" in done.stderr
     assert asked.read_text().count("conditions") == attempts
     assert "component=service\n" not in asked.read_text()
+
+
+def test_it_names_the_ways_from_older_releases_before_its_first_step(asked: Path) -> None:
+    introduction = upgrade().stdout.partition("\n- ")[0]
+    assert "release by release, or add --stop" in introduction
+    assert "scale" not in asked.read_text()
+
+
+def test_with_stop_no_process_runs_during_the_migration(asked: Path) -> None:
+    assert upgrade("--stop").returncode == 0
+    steps = re.findall(r"--replicas=0|get pods|apply|conditions|rollout", asked.read_text())
+    assert steps == ["--replicas=0", *["get pods"] * 3, "apply", "conditions", "conditions", "apply", "rollout"]
+
+
+def test_a_misspelt_option_changes_nothing(asked: Path) -> None:
+    assert upgrade("--dry-run").returncode == 2
+    assert not asked.exists()
 
 
 def test_dry_run_only_prints_the_commands(asked: Path) -> None:

@@ -1,4 +1,4 @@
-"""Rolling upgrade: a platform is upgraded from each released commit while people use it, in the order that `upgrade.sh`
+"""Rolling upgrade: a platform is upgraded from the previous release while people use it, in the order that `upgrade.sh`
 says."""
 
 from __future__ import annotations
@@ -9,10 +9,9 @@ from contextlib import ExitStack
 
 import pytest
 
-from bench.released.versions import RELEASED
 from onehall.contracts import topology
 from tests.chaos.support import upgrade_order
-from tests.chaos.support.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
+from tests.chaos.support.rolling_upgrade import REPLICAS, Rolling, previous, today
 from tests.chaos.support.steady_load import Steady
 from tests.chaos.support.subscribers import listening, webhook_subscribed
 from tests.conftest import PORT, STATE
@@ -37,20 +36,13 @@ MIXED = {"cases", "relay-cases", "gateway"}
 side by side, in the second an old gateway has new services alone, and in the last there are two gateways."""
 
 
-@pytest.fixture(params=RELEASED[::-1])
-def commit(request):
-    if not has_history_of(request.param):
-        pytest.skip(f"the history of this checkout does not reach back to {request.param}")
-    return request.param
-
-
 def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing(
-    commit, webhook_ca, webhook_ca_file, monkeypatch, tmp_path
+    webhook_ca, webhook_ca_file, monkeypatch, tmp_path
 ):
     monkeypatch.setenv("ONEHALL_WEBHOOK_CA_FILE", str(webhook_ca_file))
-    with fresh(STATE / f"test-upgrade-from-{commit}", PORT + 120) as platform, ExitStack() as stack:
+    with fresh(STATE / "test-rolling-upgrade", PORT + 120) as platform, ExitStack() as stack:
         platform.up_servers()
-        old, new = released(commit, platform), today(platform)
+        old, new = previous(platform), today(platform)
         old.run("chassis.migrate")
         old.run("cli", "demo", "seed")
         processes = Rolling(platform)
