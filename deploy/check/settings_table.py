@@ -6,12 +6,10 @@ one of these classes.
 
 from __future__ import annotations
 
-import importlib
 import posixpath
 import re
 import sys
 from collections.abc import Iterable, Iterator
-from importlib.util import find_spec
 from pathlib import Path
 
 from annotated_types import Ge, Le
@@ -19,10 +17,9 @@ from pydantic import SecretStr, TypeAdapter
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings
 
-from chassis.config.settings import ProcessSettings, Settings
-from chassis.webhooks.settings import WebhookSettings
 from cli.common.settings_and_databases import OperatorSettings
-from onehall.contracts.topology import SERVICES, Process, processes
+from onehall.contracts.topology import SERVICES, processes
+from onehall.local.process_environment import settings_of
 from services.cases.documents.registries.settings import RegistrySettings
 
 PAGE = Path("docs/operate/install/settings.md")
@@ -62,24 +59,6 @@ OF_NO_CLASS = (
 """Settings that no class reads: their names, who reads them, and what they mean."""
 
 
-def settings_class(process: Process) -> type[ProcessSettings]:
-    name = f"{process.module}.settings"
-    if process.module == "chassis.webhooks":
-        return WebhookSettings
-    if process.module == "services.cases.registries":
-        name = "services.cases.documents.registries.settings"
-    if find_spec(name) is None:
-        return Settings
-    found = [
-        value
-        for value in vars(importlib.import_module(name)).values()
-        if isinstance(value, type) and issubclass(value, ProcessSettings) and value.__module__ == name
-    ]
-    if len(found) != 1:
-        raise LookupError(f"{name} has not one class of settings")
-    return found[0]
-
-
 def settings_read_by(settings: type[BaseSettings]) -> dict[str, FieldInfo]:
     """Return the fields of a class of settings, by the names of their environment variables."""
     prefix = settings.model_config.get("env_prefix", "")
@@ -93,7 +72,7 @@ def table() -> str:
     setting has no description, or two different ones."""
     readers: dict[str, list[str]] = {}
     fields: dict[str, dict[str, FieldInfo]] = {}
-    classes = [(process.name, settings_class(process)) for process in processes()]
+    classes = [(process.name, settings_of(process)) for process in processes()]
     for reader, settings in (*classes, *(("`onehall`", settings) for settings in COMMAND_LINE)):
         for name, field in settings_read_by(settings).items():
             readers.setdefault(name, []).append(reader)

@@ -1,12 +1,15 @@
 """The departments' package has what their clients need, and nothing of the platform. `tests/installed` also installs it
-into an empty environment, which CI leaves out."""
+with its dependencies from an index, which CI leaves out."""
 
 from __future__ import annotations
 
+import re
 import shutil
 import subprocess
 import sys
-from importlib.metadata import PathDistribution
+import sysconfig
+import venv
+from pathlib import Path
 
 import pytest
 
@@ -14,35 +17,127 @@ from onehall.contracts import installed
 from onehall.contracts.release import VERSION
 from tests.support.repository import ROOT
 
-SCRIPT = """
-import contracts.events, contracts.release, departments, onehall
+COMMANDS = ("onehall-subscribe", "onehall-dead", "onehall-trigger", "onehall-answer")
+DEPENDENCIES = ("click", "pika", "joserfc", "cryptography", "cffi", "_cffi_backend*")
+QUEUE_MACHINE_EXTRA = ("httpx2*", "idna", "anyio", "typing_extensions.py")
+
+SAME_MODULES = """
+import importlib, logging, pickle, pkgutil
+for alias in ("contracts", "departments"):
+    for module in pkgutil.walk_packages(importlib.import_module(alias).__path__, f"{alias}."):
+        assert importlib.import_module(module.name) is importlib.import_module(f"onehall.{module.name}")
+import contracts.errors, departments, onehall
 assert onehall.Subscriber is departments.Subscriber
-assert onehall.CaseClosed is contracts.events.CaseClosed
-print(contracts.release.describe())
+assert pickle.loads(b"ccontracts.envelope\\nEnvelope\\n.") is onehall.Envelope
+print(contracts.errors.NotFound.path(), *sorted(name for name in logging.root.manager.loggerDict if "depart" in name))
+"""
+
+TYPED_PROGRAM = """
+from contracts.events import CaseClosed
+from departments import Api
+from departments.api import Case
+import onehall
+
+def read(api: Api, event: CaseClosed, case: Case) -> tuple[onehall.Api, onehall.CaseClosed, object]:
+    return api, event, case["state"]
 """
 
 
-@pytest.mark.slow
-def test_a_wheel_from_the_source_distribution_has_the_library_its_commands_and_the_commit(tmp_path):
-    checkout, unpacked = tmp_path / "checkout", tmp_path / "installed"
+@pytest.fixture(scope="module")
+def wheel(tmp_path_factory):
+    """The wheel, built by way of the source distribution."""
+    checkout = tmp_path_factory.mktemp("checkout")
     ignored = shutil.ignore_patterns("__pycache__", "packages", "build")
-    for name in ("contracts", "departments", "onehall", "deploy/departments"):
+    for name in ("onehall", "deploy/departments"):
         shutil.copytree(ROOT / name, checkout / name, ignore=ignored)
+    for name in ("contracts.py", "departments.py"):
+        shutil.copy(ROOT / name, checkout)
     (checkout / ".git").mkdir()
     (checkout / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")
-    build = [sys.executable, "-m", "build", "--no-isolation", "--outdir", tmp_path, checkout / "deploy/departments"]
+    build = [sys.executable, "-m", "build", "--no-isolation", "--outdir", checkout, checkout / "deploy/departments"]
     subprocess.run(build, capture_output=True, check=True)
-    (wheel,) = tmp_path.glob("*.whl")
-    shutil.unpack_archive(wheel, unpacked, "zip")
+    return next(checkout.glob("*.whl"))
 
-    metadata = unpacked / f"onehall_departments-{VERSION}.dist-info"
-    assert {each.name for each in unpacked.iterdir()} == {"contracts", "departments", "onehall", metadata.name}
-    assert {each.name for each in (unpacked / "onehall").iterdir()} == {"__init__.py", "py.typed"}
-    commands = PathDistribution(metadata).entry_points
-    assert commands.names == {"onehall-subscribe", "onehall-dead", "onehall-trigger", "onehall-answer"}
-    assert all(callable(command.load()) for command in commands)
-    done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=unpacked, capture_output=True, text=True, check=False)
-    assert done.stdout == f"{VERSION} (commit 1a2b3c1a2b3c)\n", done.stderr
+
+class Project:
+    """A department's project with a new virtual environment."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.python = folder / ".venv/bin/python"
+        venv.create(folder / ".venv", symlinks=True)
+        (self.site_packages,) = folder.glob(".venv/lib/*/site-packages")
+
+    def install(self, wheel):
+        pip = [sys.executable, "-m", "pip", "--python", self.python]
+        subprocess.run([*pip, "install", "--quiet", "--no-deps", "--no-index", wheel], check=True)
+        for pattern in (*DEPENDENCIES, *QUEUE_MACHINE_EXTRA):
+            for path in Path(sysconfig.get_path("purelib")).glob(pattern):
+                (self.site_packages / path.name).symlink_to(path)
+
+    def run(self, name, *arguments):
+        command = [self.python.with_name(name), *arguments]
+        variables = {"PYTHONPATH": str(self.folder)}
+        result = subprocess.run(command, cwd=self.folder, env=variables, capture_output=True, text=True, check=False)
+        assert (result.returncode, result.stderr) == (0, "")
+        return result.stdout
+
+
+@pytest.fixture(scope="module")
+def project(wheel, tmp_path_factory):
+    project = Project(tmp_path_factory.mktemp("project"))
+    project.install(wheel)
+    return project
+
+
+@pytest.mark.slow
+def test_the_wheel_has_nothing_of_the_platform(wheel, tmp_path):
+    shutil.unpack_archive(wheel, tmp_path, "zip")
+    aliases = {"contracts.py", "departments.py", "contracts-stubs", "departments-stubs"}
+    metadata = f"onehall_departments-{VERSION}.dist-info"
+    assert {path.name for path in tmp_path.iterdir()} == {"onehall", metadata, *aliases}
+    library = {"__init__.py", "import_aliases.py", "py.typed", "contracts", "departments"}
+    assert {path.name for path in (tmp_path / "onehall").iterdir()} == library
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("location", ["folder", "site_packages"])
+def test_the_library_works_in_a_project_with_packages_named_like_its_aliases(location, wheel, tmp_path):
+    project = Project(tmp_path)
+    for name in ("contracts", "departments"):
+        package = getattr(project, location) / name
+        package.mkdir()
+        (package / "__init__.py").write_text("OWNER = 'project'\n")
+    project.install(wheel)
+
+    guides = "\n".join(page.read_text() for page in (ROOT / "docs/integrate").rglob("*.md"))
+    imports = re.findall(r"^from onehall\b.+", guides, re.MULTILINE)
+    assert "from onehall import Api, ClientCredentials" in imports
+    script = [*imports, "import contracts, departments", "print(contracts.OWNER, departments.OWNER)"]
+    assert project.run("python", "-c", "\n".join(script)) == "project project\n"
+    for command in COMMANDS:
+        assert project.run(command, "--version") == f"{command} {VERSION} (commit 1a2b3c1a2b3c)\n"
+    for module in re.findall(r"python -m (onehall\.departments\S*)", guides):
+        assert "usage:" in project.run("python", "-m", module, "--help").lower()
+
+
+@pytest.mark.slow
+def test_released_names_give_the_same_modules_error_paths_and_loggers(project):
+    loggers = ["departments", "departments.feed", "departments.renewal", "departments.subscriber"]
+    assert project.run("python", "-c", SAME_MODULES).split() == ["contracts.errors.NotFound", *loggers]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("module", ["departments", "departments.answering", "departments.sample"])
+def test_released_names_run_as_commands(module, project):
+    assert "usage:" in project.run("python", "-m", module, "--help").lower()
+
+
+@pytest.mark.slow
+def test_released_names_keep_their_types(project):
+    command = [sys.executable, "-m", "mypy", "--strict", "--python-executable", project.python, "-c", TYPED_PROGRAM]
+    output = subprocess.run(command, cwd=project.folder, capture_output=True, text=True, check=False).stdout
+    assert re.findall(r"error: (.+?)  \[", output) == ['TypedDict "Case" has no key "state"']
 
 
 def test_a_command_exits_in_an_environment_that_has_both_packages(monkeypatch):

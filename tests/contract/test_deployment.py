@@ -34,7 +34,7 @@ from cli.common.settings_and_databases import OperatorSettings
 from deploy.check import __main__ as deployment
 from deploy.check import compose, kubernetes, network_table, prometheus, settings_table, staff_guide
 from deploy.check.kustomize import Document, containers, pod_template, render
-from deploy.check.settings_table import settings_class, settings_read_by
+from deploy.check.settings_table import settings_read_by
 from gateway.files.settings import FileSettings
 from gateway.main import KEEP_ALIVE_SECONDS
 from onehall.contracts.broker_accounts import accounts
@@ -44,6 +44,7 @@ from onehall.local import broker
 from onehall.local.console import Failure
 from onehall.local.environment import is_ours, load_secrets
 from onehall.local.platform import Platform
+from onehall.local.process_environment import settings_of
 from onehall.local.state import State, ports_for
 from onehall.local.supervisor_config import Program, all_programs, supervisor_configuration
 from services.cases.documents.registries.settings import RegistrySettings
@@ -186,7 +187,7 @@ def test_a_process_gets_all_required_settings(process: Process, place: str) -> N
         # it only runs where an overlay names what it is there for
         environment = environment | {"ONEHALL_SEAL_URL": "https://seals.example"}
     with mock.patch.dict(os.environ, environment, clear=True):
-        settings = load(settings_class(process))
+        settings = load(settings_of(process))
 
     assert settings.is_production == (place != "supervisor")
     assert settings.http_host == ("0.0.0.0" if settings.is_production else "127.0.0.1")  # noqa: S104 in a container
@@ -195,7 +196,7 @@ def test_a_process_gets_all_required_settings(process: Process, place: str) -> N
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
 def test_compose_passes_every_setting_that_a_process_reads(process: Process) -> None:
-    assert settings_read_by(settings_class(process)).keys() - compose_environment(process.name).keys() == set()
+    assert settings_read_by(settings_of(process)).keys() - compose_environment(process.name).keys() == set()
 
 
 def test_compose_mounts_own_files_for_every_process_with_a_setting_that_names_one() -> None:
@@ -218,7 +219,7 @@ def test_compose_passes_every_setting_that_the_command_line_reads(settings: type
 def test_kubernetes_passes_every_secret_that_a_process_reads(process: Process) -> None:
     """Only secrets are checked here. Other settings may be missing for a single process, because an overlay can give
     them to all processes."""
-    read = settings_read_by(settings_class(process))
+    read = settings_read_by(settings_of(process))
     secret = {name for name, field in read.items() if "SecretStr" in str(field.annotation)}
     assert secret - kubernetes_environment(process.name).keys() == set()
 
@@ -227,7 +228,7 @@ def test_kubernetes_passes_every_secret_that_a_process_reads(process: Process) -
 @pytest.mark.parametrize("place", ["compose", "kubernetes"])
 def test_a_process_gets_no_secret_that_it_does_not_read(process: Process, place: str) -> None:
     secret = {name for name in environment_of(process, place) if re.search("SECRET|PASSWORD|KEY", name)}
-    assert secret - settings_read_by(settings_class(process)).keys() == set()
+    assert secret - settings_read_by(settings_of(process)).keys() == set()
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
