@@ -29,7 +29,6 @@ OTHER_KEYS = {
     "services/identity/delegation/mandates/store.py": {"principal"},
     "services/rating/encounters/burst_detection.py": {"burst"},
     # a key under another name
-    "services/cases/core/joint_parts/store.py": {"part_entry"},
     "services/cases/casework/consultations/store.py": {"CAST[]"},
     "services/notify/sender/rejected_templates.py": {"2"},
     # the index in an array
