@@ -40,6 +40,8 @@ HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
 OWN_CASE = Problem(403, "own-case")
 PERSONS_ONLY = Problem(403, "persons-only")
 DEREGISTERED = Problem(403, "deregistered")
+IDENTITY_NOT_VERIFIED = Problem(403, "identity-not-verified")
+APPLICANT_NOT_VERIFIED = Problem(403, "applicant-not-verified")
 TOO_LARGE = Problem(413, "too-large")
 URL_TOO_LONG = Problem(414, "address-too-long")
 HEADERS_TOO_LARGE = Problem(431, "headers-too-large")
@@ -154,7 +156,13 @@ def problem_of(error: Exception) -> Problem:
     if isinstance(error, errors.NotPermitted) and errors.ELSEWHERE in error.args:
         return HANDLED_ELSEWHERE
     if isinstance(error, errors.NotPermitted):
-        reasons = {errors.OWN_CASE: OWN_CASE, errors.PERSONS_ONLY: PERSONS_ONLY, errors.DEREGISTERED: DEREGISTERED}
+        reasons = {
+            errors.OWN_CASE: OWN_CASE,
+            errors.PERSONS_ONLY: PERSONS_ONLY,
+            errors.DEREGISTERED: DEREGISTERED,
+            errors.VERIFIED_IDENTITY: IDENTITY_NOT_VERIFIED,
+            errors.VERIFIED_APPLICANT: APPLICANT_NOT_VERIFIED,
+        }
         for reason, problem in reasons.items():
             if reason in error.args:
                 return problem

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from typing import Any, NotRequired, TypedDict
 
 from onehall.contracts.errors import Fault
+from onehall.contracts.identity_verification import FiledBy
 
 
 class DueView(TypedDict):
@@ -71,6 +72,7 @@ class CaseDetail(CaseView):
     form: dict[str, Any]
     references: NotRequired[list[dict[str, str]]]
     repeats: NotRequired[list[dict[str, Any]]]
+    filed_by: NotRequired[FiledBy]
     doubts: NotRequired[list[dict[str, str]]]
 
 
@@ -255,6 +257,7 @@ class StaffFields(TypedDict):
     assigned_name: str | None
     repeats: list[dict[str, Any]]
     differs_from_account: list[str]
+    filed_by: NotRequired[FiledBy]
     unanswered: list[str]
     decisions: list[str]
     texts: NotRequired[list[dict[str, Any]]]

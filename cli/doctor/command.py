@@ -36,6 +36,7 @@ from cli.doctor import (
     manual_repairs,
     places_file,
     root_causes,
+    verified_identity,
     wrongly_issued_results,
 )
 from cli.doctor.dependency_reports import DependencyReport, current_failure
@@ -94,6 +95,7 @@ def _find() -> list[Finding]:
     }
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
     of_cases |= {"places": places_file.find, "new": initial_setup.find, "upgrade": unfinished_upgrade.find}
+    of_cases["identity"] = verified_identity.find
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]

@@ -315,6 +315,12 @@ class Item(BaseModel):
     statutory_days: int | None = None
     day_unit: Literal["working", "calendar"] | None = None
     assurance: int | None = Field(default=None, description="the level of identity assurance that the applicant needs")
+    verified_identity: Literal["required", "optional"] | None = Field(
+        default=None, description="the item's exception to the city's choice"
+    )
+    needs_verified_identity: bool | None = Field(
+        default=None, description="true if only people with a verified identity can file it, and otherwise left out"
+    )
     fee: Fee | None = Field(default=None, description="without it, the amount is unknown: do not show it as free")
     situations: list[ItemSituation] | None = Field(
         default=None, description="the choices of the question `situation`, also while the item has no form"

@@ -37,6 +37,7 @@ from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
 from onehall.contracts.errors import (
+    VERIFIED_IDENTITY,
     InvalidInput,
     ItemNotOnline,
     NotFound,
@@ -191,6 +192,9 @@ async def on_error(request: Request, error: Exception) -> Response:
     channel = channel_for_path(request.url.path)
     # nobody should have to type a password at a kiosk: its page says what is needed, and the citizen does it on their
     # phone
+    lacks_identity = isinstance(error, NotPermitted) and VERIFIED_IDENTITY in error.args
+    if lacks_identity and wants_page(request) and channel.is_own_device:
+        return await _redirect_to_verification(request)
     if isinstance(error, StepUpRequired) and wants_page(request) and channel.is_own_device:
         # a browser may leave out the `Referer`. The path of the request is right then, too, because a form that needs a
         # higher level of assurance is posted to its own page
@@ -219,6 +223,13 @@ async def on_error(request: Request, error: Exception) -> Response:
     return error_response(
         request, problem, problems.headers_of(error, problem), page, await _principals(page), **extensions
     )
+
+
+async def _redirect_to_verification(request: Request) -> Response:
+    """Lead to the ways in which the visitor can be verified, and from there back to the form."""
+    url = page_of(request)
+    url = url_with_recovery(url, await form_recovery.store(request, url))
+    return RedirectResponse(f"/account/assurance?next={quote(local_path(url), safe='')}&level=2&verify=1", 303)
 
 
 async def _withdrawn(request: Request, code: str) -> Response | None:

@@ -62,6 +62,12 @@ PERSONS_ONLY = "persons-only"
 DEREGISTERED = "deregistered"
 """An argument of `NotPermitted`: the company is deregistered, so it cannot apply."""
 
+VERIFIED_IDENTITY = "verified-identity"
+"""An argument of `NotPermitted`: the item demands a verified identity, and the person who files has none."""
+
+VERIFIED_APPLICANT = "verified-applicant"
+"""An argument of `NotPermitted`: the item demands a verified identity, and the represented person has none."""
+
 OWN_CASE = "own-case"
 """An argument of `NotPermitted`: the officer is a guardian or an agent of the applicant, so a colleague has to act."""
 

@@ -339,6 +339,10 @@ class Item(TypedDict):
     day_unit: NotRequired[Literal["working", "calendar"] | None]
     assurance: NotRequired[int | None]
     """the level of identity assurance that the applicant needs"""
+    verified_identity: NotRequired[Literal["required", "optional"] | None]
+    """the item's exception to the city's choice"""
+    needs_verified_identity: NotRequired[bool | None]
+    """true if only people with a verified identity can file it, and otherwise left out"""
     fee: NotRequired[Fee | None]
     """without it, the amount is unknown: do not show it as free"""
     situations: NotRequired[list[ItemSituation] | None]
@@ -487,6 +491,33 @@ class Repeat(TypedDict):
     valid_until: str | None
 
 
+class IdentityVerification(TypedDict):
+    method: str
+    """who has confirmed it"""
+    at: str
+
+
+class FilingPerson(TypedDict):
+    name: str
+    """the name of the account. Without `verification`, nobody has confirmed it"""
+    verification: IdentityVerification | None
+
+
+class FiledBy(TypedDict):
+    identity: Literal["verified", "unverified", "not-recorded"]
+    """`verified` only if that is true of `person` and of `agent`"""
+    route: Literal["self", "agent", "counter", "written-authority", "partner"] | None
+    """how it was filed, or null if that was not recorded"""
+    person: FilingPerson | None
+    """the applicant, unless that is a company"""
+    company: str | None
+    """the name of the company that applies"""
+    agent: FilingPerson | None
+    """the guardian, agent or company's member who has filed it"""
+    comparisons: dict[str, Literal["same", "differs", "not-compared"]]
+    """the answers about the applicant, by field, compared with what the account has confirmed"""
+
+
 class Doubt(TypedDict):
     """A plausibility warning: an answer of the form that cannot be true, or that only fills a gap. The applicant
     was asked about it on our own pages. Ask them, or compare it with the documents."""
@@ -605,6 +636,8 @@ class Case(TypedDict):
     repeats: NotRequired[list[Repeat] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the
     same answers, by whomever. Look at them before you decide"""
+    filed_by: NotRequired[FiledBy | None]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`"""
     doubts: NotRequired[list[Doubt] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that cannot
     be true. Look at them before you decide"""
@@ -740,6 +773,9 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
     refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
     result needs may be missing, and neither may its photo"""
+    unverified: NotRequired[Literal["ask", "confirmed"] | None]
+    """with `approve` and `accept_and_approve`, if `filed_by.identity` is `unverified`: with `ask` nothing is
+    approved (422), and `confirmed` is kept in the history. Without it, the case is approved"""
     on_paper: NotRequired[bool | None]
     """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]

@@ -12,9 +12,12 @@ from services.cases.catalogue import district_selection, home_page, launch_readi
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.item_grouping import Folding
+from services.cases.city import store as city_store
+from services.cases.city.commands import can_choose_identity
 from services.cases.city.cross_region import issuing_authority
 from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.base import CasesBase
+from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.prefilling.queries import get_known_answers
@@ -60,7 +63,12 @@ class CatalogueEntrypoints(CasesBase):
     @rpc
     def get_catalogue_readiness(self) -> CatalogueReadiness:
         with self.transaction() as tx:
-            return launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
+            readiness = launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
+            # not from memory, because another replica may just have saved the choice
+            readiness["verified_identity"] = city_store.load_newest(tx.session).verified_identity
+            readiness["can_choose_identity"] = can_choose_identity(tx.session)
+            readiness["has_seals"] = tx.has_seals
+            return readiness
 
     @rpc
     def get_offered_at(self, channel: str, district: str | None = None) -> dict[str, Any]:
@@ -82,9 +90,10 @@ class CatalogueEntrypoints(CasesBase):
         else:
             with self.transaction() as tx:
                 item = tx.item(code, version)
-        return self._item_view(catalogue, item) | district_selection.choice_view(
-            catalogue, item.code, self.places.name_of
-        )
+        view = self._item_view(catalogue, item)
+        if version is None and requirement.is_required(catalogue, code, self.verified_identity):
+            view["needs_verified_identity"] = True
+        return view | district_selection.choice_view(catalogue, item.code, self.places.name_of)
 
     @rpc
     def get_item_preview(

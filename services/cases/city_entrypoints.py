@@ -43,6 +43,7 @@ class CityEntrypoints(CasesBase):
     get_city_source = RpcWith(_editing)(queries.get_source)
     change_directory = RpcWith(_saving)(commands.change_directory)
     save_site = RpcWith(_saving)(commands.save_site)
+    save_identity_requirement = RpcWith(_saving)(commands.save_identity_requirement)
 
     @rpc
     def get_city(self, known_tag: str | None = None) -> City | None:

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
+from gateway.api.cases.filer_schemas import FiledBy
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
@@ -102,7 +103,7 @@ class Appointment(Body):
 
 _DETAILS = {
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper"),
+    *("appointment", "on_paper", "unverified"),
 }
 
 
@@ -175,6 +176,11 @@ class CaseAction(Body):
         " the result needs may be missing, and neither may its photo",
     )
 
+    unverified: Literal["ask", "confirmed"] | None = Field(
+        default=None,
+        description="with `approve` and `accept_and_approve`, if `filed_by.identity` is `unverified`: with `ask`"
+        " nothing is approved (422), and `confirmed` is kept in the history. Without it, the case is approved",
+    )
     on_paper: bool | None = Field(
         default=None,
         description="with `finish_step`: staff have seen on paper what the step asks the applicant to upload",
@@ -347,6 +353,10 @@ class Case(BaseModel):
         default=None,
         description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases"
         " with the same answers, by whomever. Look at them before you decide",
+    )
+    filed_by: FiledBy | None = Field(
+        default=None,
+        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`",
     )
     doubts: list[Doubt] | None = Field(
         default=None,

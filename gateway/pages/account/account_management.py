@@ -109,6 +109,11 @@ async def _assurance(
         # there is nothing to do on this page
         return RedirectResponse(_continue_url(next_url), 303)
     query = f"?next={quote(target, safe='')}" if target != "/" else ""
+    # a service demands a verified identity, so a second factor would not help
+    must_verify = "verify" in page.request.query_params
+    action = f"{ASSURANCE}/registry{query}{f'&level={level}' if query and level else ''}{'&new=1' if is_new else ''}"
+    if must_verify and query:
+        action += "&verify=1"
     return page.render(
         "account/assurance.html",
         status=status,
@@ -118,7 +123,9 @@ async def _assurance(
         onward=_continue_url(next_url) if level is not None and level <= known["level"] else None,
         later=target if target != "/" and (level is None or is_new) else None,
         is_new=is_new,
-        action=f"{ASSURANCE}/registry{query}{f'&level={level}' if query and level else ''}{'&new=1' if is_new else ''}",
+        action=action,
+        must_verify=must_verify,
+        sign_in_again=f"{channel_for_path(target).start}?next={quote(target, safe='')}&fresh=true",
         faults=errors,
         entered=entered,
     )

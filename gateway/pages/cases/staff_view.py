@@ -16,6 +16,7 @@ from gateway.pages.cases import (
     action_forms,
     approval_fields,
     certificate_conflict,
+    filed_by,
     refusal_confirmation,
     result_file,
     second_officer_panel,
@@ -94,6 +95,8 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     shown_elsewhere = (begins_with, *hidden, *(["release"] if system else []))
     return {
         "history": file["history"],
+        "filed_by": file.get("filed_by"),
+        "compared": filed_by.group_comparisons(file, page.translate),
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),

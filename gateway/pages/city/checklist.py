@@ -13,7 +13,8 @@ from starlette.responses import RedirectResponse, Response
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.rpc_methods import cases, identity
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from onehall.contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 
 log = logging.getLogger(__name__)
@@ -34,6 +35,7 @@ class Checklist:
     city: CurrentCity
     catalogue: CatalogueReadiness
     staff: StaffReadiness
+    has_sms: bool | None
 
     @property
     def missing_settings(self) -> list[str]:
@@ -56,7 +58,21 @@ class Checklist:
             "staff": bool(self.staff["officers"]),
             "email": self.staff["email_confirmed_at"] is not None,
             "services": bool(self.catalogue["online"]) and not self.catalogue["of_demo"],
+            "identity": self.catalogue.get("verified_identity") is not None,
         }
+
+    @property
+    def connections(self) -> dict[str, bool | None]:
+        """Whether each external system is set up, or None if that is not known. A platform can open without them."""
+        return {
+            "verification": self.staff.get("verifies_online"),
+            "sms": self.has_sms,
+            "seal": self.catalogue.get("has_seals"),
+        }
+
+    @property
+    def missing_connections(self) -> list[str]:
+        return [name for name, is_set_up in self.connections.items() if not is_set_up]
 
     @property
     def is_ready(self) -> bool:
@@ -79,12 +95,30 @@ async def go_to_start(page: ThisPage) -> Response:
 
 @router.get("/checklist")
 async def show_checklist(page: ThisPage) -> Response:
+    return await _render(page)
+
+
+@router.post("/checklist")
+async def choose_identity(page: ThisPage) -> Response:
+    try:
+        await page.call_as_oneself(cases.save_identity_requirement, text_in(await page.form(), "verified_identity"))
+    except InvalidInput:
+        return await _render(page, 422, page.translate("checklist.identity-choose"))
+    except ActionNotAllowed:
+        return await _render(page, 409)
+    return RedirectResponse(f"{CHECKLIST}#identity", 303)
+
+
+async def _render(page: Page, status: int = 200, fault: str = "") -> Response:
     is_local = not page.request.app.state.settings.is_production
-    return page.render("city/checklist.html", checklist=await _load(page), is_local=is_local)
+    return page.render("city/checklist.html", status, checklist=await _load(page), is_local=is_local, fault=fault)
 
 
 async def _load(page: Page) -> Checklist:
     catalogue, staff = await asyncio.gather(
         page.call_as_oneself(cases.get_catalogue_readiness), page.call_as_oneself(identity.get_staff_readiness)
     )
-    return Checklist(city.current(), catalogue, staff)
+    settings = page.request.app.state.settings
+    # only the sender needs these settings, so the gateway may not have been given them
+    knows_sms = settings.sms_templates is not None or settings.sms_providers
+    return Checklist(city.current(), catalogue, staff, settings.has_sms if knows_sms else None)

@@ -70,6 +70,8 @@ def _about(e: Editing) -> Iterator[Field]:
 def _who(e: Editing) -> Iterator[Field]:
     audiences = options(e, "audience.", "individual organisation any")
     yield field(e, "audience", "select", options=audiences, default="individual")
+    demands = {"": e.t("verified-identity.city")} | options(e, "verified-identity.", "required optional")
+    yield field(e, "verified_identity", "select", options=demands)
     yield field(e, "assurance", "select", options={n: e.t.word("assurance", n) for n in (1, 2, 3)}, default=1)
     yield field(e, "guide.conditions", "long")
 

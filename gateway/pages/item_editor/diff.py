@@ -27,6 +27,7 @@ _MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-
 _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
+    "verified_identity": "verified-identity",
     "themes": "theme",
     "role": "step-role",
     "scope": "scope-of",
@@ -114,7 +115,11 @@ class _Words:
         if not item:
             return {"result": {}}
         form = Form.of(item)
-        outline: dict[str, Any] = {"assurance": 1, "rules": _other_rules(item.get("form", {}))}
+        outline: dict[str, Any] = {
+            "assurance": 1,
+            "verified_identity": "city",
+            "rules": _other_rules(item.get("form", {})),
+        }
         outline |= _without(item, *_OF_ITEM)
         outline["form"] = self._questions(form.questions, form)
         for section in item.get("layout", ()):

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Annotated, Final
+from collections.abc import Mapping, Sequence
+from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
@@ -69,6 +69,7 @@ async def _show(
         new_data={pick(name): identifies for pair in pairs for name, identifies in list_new_data(*pair)},
         dropped_checks=dict.fromkeys(pick(name) for pair in pairs for name in list_dropped_checks(*pair)),
         lower_levels=sorted((before, after) for before, after in levels if after < before),
+        weakens_identity=any(_identity_rank(after) < _identity_rank(before) for before, after in pairs),
         stays_closed=bool(pairs) and not any(after["online"] for _, after in pairs),
         is_published=is_published,
         url_of_field=url_of_field,
@@ -76,6 +77,11 @@ async def _show(
         fault=fault,
         max_reason=MAX_REASON,
     )
+
+
+def _identity_rank(item: Mapping[str, Any]) -> int:
+    """Without the key the city's choice counts, which may be either."""
+    return ("optional", None, "required").index(item.get("verified_identity"))
 
 
 def _by_regions(page: Page, items: Sequence[Comparison], names: Names) -> dict[tuple[str, ...], list[Change]]:

@@ -30,6 +30,7 @@ from services.cases.core.second_officer.domain import REOPEN
 from services.cases.core.second_officer.requirement import end_request, require_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
+from services.cases.documents.applicant_identity.commands import confirm_unverified
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.declarations import verification
 from services.cases.documents.evidence import commands as evidence
@@ -103,6 +104,8 @@ def act_on_case(
         raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
+    if action == "approve":
+        change = confirm_unverified(tx, change, parsed.unverified)
     if action in ("accept", "accept_provisionally"):
         outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:

@@ -42,6 +42,7 @@ from services.cases.core.duplicate_claims import queries as duplicate_claims
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
+from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
@@ -80,7 +81,8 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
 
     `purpose` is the reason that the reader gives, if any.
     """
-    case, form, numbers, *_ = _require_visible(tx, number)
+    found = _require_visible(tx, number)
+    case, form, numbers, *_ = found
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
     shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form)}
@@ -88,6 +90,8 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, case, form):
         shown["doubts"] = doubts
+    if _works_on(tx, case):
+        shown["filed_by"] = get_filed_by(tx, found)
     shown |= assignable_officers.assignment_for_system(case, tx.actor)
     if numbers:
         shown["references"] = numbers
@@ -96,10 +100,14 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     return shown
 
 
+def _works_on(tx: Transaction, case: Case) -> bool:
+    return not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
+
+
 def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
     """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
     departments get any."""
-    if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case)):
+    if not _works_on(tx, case):
         return []
     return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
 
@@ -359,6 +367,7 @@ def _for_staff(
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": duplicate_claims.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
+        "filed_by": get_filed_by(tx, found),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),

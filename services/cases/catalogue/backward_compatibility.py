@@ -38,7 +38,7 @@ NEW_KEYS: Final = {
         formats=("bank-card",),
     ),
     "0.6.0": NewKeys(
-        of_item=(),
+        of_item=("verified_identity",),
         of_question=("x-convert-units", "x-identifies"),
     ),
 }

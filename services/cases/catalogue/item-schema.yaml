@@ -89,6 +89,8 @@ properties:
   audience: {enum: [individual, organisation, any]}
   # how sure it must be who applies: 1 said, 2 checked, 3 in person
   assurance: {enum: [1, 2, 3]}
+  # an exception to the city's choice; a second factor gives level 2, but no verified identity
+  verified_identity: {enum: [required, optional]}
   promised_days: {type: integer, minimum: 0, maximum: 3660}
   statutory_days: {type: integer, minimum: 1, maximum: 3660}
   day_unit: {enum: [working, calendar]}

@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from chassis.db import change_log, feature_gates
+from chassis.db.database import Session
 from onehall.contracts.city import (
     KINDS,
     ChangeResult,
@@ -19,7 +20,8 @@ from onehall.contracts.city import (
     InUse,
     Site,
 )
-from onehall.contracts.errors import Fault, InvalidInput, TextChanged
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, TextChanged
+from onehall.contracts.identity_verification import REQUIREMENTS
 from services.cases.catalogue import store as catalogue_store
 from services.cases.city import directory_diff, directory_validation, entry_usage, site_settings_validation, store
 from services.cases.city.edit_context import Editing
@@ -122,6 +124,25 @@ def save_site(editing: Editing, site: Site, revision: int, pictures: dict[str, s
     fields = ", ".join(directory_diff.changed_fields(version.site, new))
     change_log.record(session, "site", "settings", f"changed ({fields})", editing.author)
     return _add(editing, replace(version, site=new))
+
+
+def can_choose_identity(session: Session) -> bool:
+    # Version skew with 0.5: its replicas would let everybody file, and drop the choice with their next save.
+    return feature_gates.is_finished(session, "0.6.0")
+
+
+def save_identity_requirement(editing: Editing, choice: str) -> None:
+    """Save whether services demand a verified identity. Raise `InvalidInput`, or `ActionNotAllowed` until the upgrade
+    is finished."""
+    if choice not in REQUIREMENTS:
+        raise InvalidInput([Fault(pointer="/verified_identity", rule="enum", value=list(REQUIREMENTS))])
+    if not can_choose_identity(editing.session):
+        raise ActionNotAllowed("save_identity_requirement", "upgrade-unfinished")
+    catalogue_store.lock(editing.session)
+    version = store.load_newest(editing.session)
+    if version.verified_identity != choice:
+        change_log.record(editing.session, "site", "settings", f"changed (verified_identity: {choice})", editing.author)
+        _add(editing, replace(version, verified_identity=choice))
 
 
 def _pictures_of(editing: Editing, site: Mapping[str, Any], sent: Mapping[str, str]) -> dict[str, bytes]:

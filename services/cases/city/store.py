@@ -11,13 +11,14 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.util import clock
 from onehall.contracts.city import Directory, Kind, Site, empty_directory
+from onehall.contracts.identity_verification import Requirement
 
-_COLUMNS = "revision, directory, is_declared, undeclared_halls, site"
+_COLUMNS = "revision, directory, is_declared, undeclared_halls, site, verified_identity"
 _NEWEST = text(f"SELECT {_COLUMNS} FROM city_versions ORDER BY revision DESC LIMIT 1")  # noqa: S608
 _VERSION = text(f"SELECT {_COLUMNS} FROM city_versions WHERE revision = :revision")  # noqa: S608
 _ADD = text(
     "INSERT INTO city_versions VALUES (:revision, CAST(:directory AS jsonb), :is_declared, CAST(:halls AS text[]),"
-    " CAST(:site AS jsonb), :at, :by)"
+    " CAST(:site AS jsonb), :at, :by, :verified_identity)"
 )
 _PICTURE = text("SELECT content FROM city_pictures WHERE digest = :digest")
 _HAS_PICTURE = text("SELECT EXISTS (SELECT FROM city_pictures WHERE digest = :digest)")
@@ -57,6 +58,7 @@ class Version:
     is_declared: bool = False
     undeclared_halls: list[str] = field(default_factory=list)
     site: Site = field(default_factory=Site)
+    verified_identity: Requirement | None = None
 
 
 def load_newest(session: Session) -> Version:
@@ -73,7 +75,9 @@ def add(session: Session, version: Version, by: str) -> None:
     directory = None if version.directory is None else json.dumps(version.directory, ensure_ascii=False)
     values = {"revision": version.revision, "is_declared": version.is_declared, "halls": version.undeclared_halls}
     documents = {"directory": directory, "site": json.dumps(version.site, ensure_ascii=False)}
-    session.execute(_ADD, values | documents | {"at": clock.now(), "by": by})
+    session.execute(
+        _ADD, values | documents | {"at": clock.now(), "by": by, "verified_identity": version.verified_identity}
+    )
 
 
 def find_uses(session: Session, kind: Kind, codes: Collection[str]) -> dict[str, str]:

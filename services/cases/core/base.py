@@ -16,6 +16,7 @@ from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.city import City
 from onehall.contracts.identity_documents import ID_NUMBER
+from onehall.contracts.identity_verification import Requirement
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cache import LiveCity
@@ -49,6 +50,10 @@ class CasesBase(RegionalService):
     @property
     def places(self) -> Places:
         return CITY.current(self.database, self.settings).places
+
+    @property
+    def verified_identity(self) -> Requirement | None:
+        return CITY.current(self.database, self.settings).version.verified_identity
 
     @property
     def city(self) -> City:
@@ -94,6 +99,7 @@ class CasesBase(RegionalService):
         return self._transaction(session, SYSTEM, cache(lambda: self.catalogue))
 
     def _transaction(self, session: Session, actor: Actor, read_catalogue: Callable[[], Catalogue]) -> Transaction:
+        city = CITY.within(session, self.settings)
         return Transaction(
             session=session,
             actor=actor,
@@ -102,7 +108,8 @@ class CasesBase(RegionalService):
             read_catalogue=read_catalogue,
             calendars=published(self.settings.calendar_file),
             rules=_rules(self.settings),
-            places=CITY.within(session, self.settings).places,
+            places=city.places,
+            verified_identity=city.version.verified_identity,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
         )

@@ -12,6 +12,7 @@ from chassis.crypto.encryption import DataCipher, derive
 
 DRAFTS: Final = "onehall.cases.drafts"
 FILES: Final = "onehall.cases.files"
+FILERS: Final = "onehall.cases.filers"
 RESULTS: Final = "onehall.cases.results"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
@@ -50,6 +51,7 @@ class AnswerHashes:
 class Ciphers:
     drafts: DataCipher
     files: DataCipher
+    filers: DataCipher
     results: DataCipher
     evidence: DataCipher
     addresses: DataCipher
@@ -66,6 +68,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
     return Ciphers(
         drafts=DataCipher(key, DRAFTS, other_key),
         files=DataCipher(key, FILES, other_key),
+        filers=DataCipher(key, FILERS, other_key),
         results=DataCipher(key, RESULTS, other_key),
         evidence=DataCipher(key, EVIDENCE, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),

@@ -149,7 +149,8 @@ _LOAD_TO_SHOW = Prepared(
         WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
     ), EXISTS (SELECT FROM case_notes WHERE number = :number),
         EXISTS (SELECT FROM attachments WHERE number = :number)
-        OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint)
+        OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
+        (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number))
     FROM cases WHERE number = :number
     """,  # noqa: S608
 )
@@ -287,6 +288,8 @@ class LoadedCase(NamedTuple):
     differing: Sequence[str]
     has_notes: bool
     has_files: bool
+    filer: bytes | None = None
+    """The encrypted record of who has filed it."""
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -367,10 +370,10 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files = row
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer = row
     case = Case(*columns)
     return LoadedCase(
-        case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files
+        case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files, filer
     )
 
 

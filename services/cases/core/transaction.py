@@ -15,6 +15,7 @@ from typing import Any, Self
 from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from onehall.contracts.actors import Actor
+from onehall.contracts.identity_verification import Requirement
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
@@ -48,6 +49,8 @@ class Transaction:
     places: Places = EVERYWHERE_ONE_REGION
     has_seals: bool = False
     front_office: str = ""
+    verified_identity: Requirement | None = None
+    """What the city has chosen for the items that make no exception."""
     id_number: str | None = None
     account: Mapping[str, Any] | None = None
     asked_by: str | None = None

@@ -15,6 +15,7 @@ from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, unused_view
+from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import consent
@@ -59,6 +60,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
         before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
         return _filed_before(tx, before)
     case, draft = filed
+    record_filer(tx, case.number, item, form)
     resolved = conditional_documents.resolve(item.description, form)
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing
     attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)

@@ -221,6 +221,11 @@ CREATE TABLE case_figures_counted (
     CONSTRAINT case_figures_counted_id_check CHECK (id)
 );
 
+CREATE TABLE case_filers (
+    number text NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE case_form_versions (
     id uuid NOT NULL,
     number text,
@@ -399,7 +404,8 @@ CREATE TABLE city_versions (
     undeclared_halls text[] NOT NULL,
     site jsonb NOT NULL,
     saved_at timestamp with time zone NOT NULL,
-    saved_by text NOT NULL
+    saved_by text NOT NULL,
+    verified_identity text
 );
 
 CREATE TABLE counted_answers (
@@ -1253,7 +1259,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0100');
+INSERT INTO alembic_version VALUES ('0101');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1305,6 +1311,9 @@ ALTER TABLE ONLY case_figures_counted
 
 ALTER TABLE ONLY case_figures
     ADD CONSTRAINT case_figures_pkey PRIMARY KEY (department, month, item, channel, event, days, kept);
+
+ALTER TABLE ONLY case_filers
+    ADD CONSTRAINT case_filers_pkey PRIMARY KEY (number);
 
 ALTER TABLE ONLY case_form_versions
     ADD CONSTRAINT case_form_versions_number_sequence_key UNIQUE (number, sequence);

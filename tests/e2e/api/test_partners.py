@@ -52,6 +52,7 @@ def test_an_officer_finds_the_case_by_the_banks_number(issuer, bank):
         found = officer.post("/work/person", data={"id_number": reference.lower().replace("-", " ")})
     assert found.url.path == f"/cases/{filed['number']}"
     assert translate("case.by-partner", name="City Bank") in text_of(found)
+    assert translate.word("raised-by", "partner") in text_of(found)
 
 
 def test_the_link_on_the_receipt_opens_the_progress_and_nothing_else(bank):

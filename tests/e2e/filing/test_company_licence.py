@@ -45,6 +45,9 @@ def test_the_licence_is_fetched_and_the_certificate_names_the_company(owner, for
     wait_until("the register has responded", lambda: COMPANY_ADDRESS in owner.api.get(f"{case}/evidence").text)
     owner.api.post(f"{case}/evidence/licence", json={"action": "use"}).raise_for_status()
     assert COMPANY_ADDRESS in people.sign_in("officer2").get(f"{case}/evidence").text
+    filed_by = people.sign_in("officer2").get(case).json()["filed_by"]
+    assert (filed_by["company"], filed_by["agent"]["name"]) == (COMPANY_NAME, "唐建华")
+    assert filed_by["identity"] == "verified"
     for action in ("accept", "approve"):
         people.act("officer2", number, action).raise_for_status()
     code = owner.api.get(f"{case}/result/details").json()["code"]

@@ -16,7 +16,7 @@ from tests.support.e2e import registration
 from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import AS_PAGE, answer, base, browser, fill_in, follow, send, visiting  # noqa: F401
 from tests.support.factories.city_workbooks import SHEETS, workbook
-from tests.support.servers.command_line import run_command
+from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
@@ -109,6 +109,8 @@ def finish_the_checklist(page: Page, platform) -> None:
     fill_in(page, {"code": mailed(platform, OPERATOR, "[0-9]{6}")})
     wait_until("the copy is public", lambda: page.request.get(ITEM).ok)
     follow(page.locator("main form button"))
+    page.locator("#identity-optional").check()
+    click(page, "保存选择")
     expect(page.locator("main")).to_contain_text("全部完成")
     look(page)
 
@@ -136,21 +138,40 @@ def join_and_approve(page: Page, platform) -> None:
     page.goto(mailed(platform, OFFICER, r"http\S+/join/\S+"))
     look(page)
     fill_in(page, PASSWORDS)
-    for button in ("设置密码并登录", "下一件", "受理并准予"):
+    for button in ("设置密码并登录", "下一件", "受理并准予", "返回办件"):
         click(page, button)
         look(page)
+    expect(page.locator("#filed-by")).to_contain_text(re.compile(r"陈晓明\s+未实名核验.*未比对：姓名", re.DOTALL))
+    for button in ("受理并准予", "确认并批准"):
+        click(page, button)
+        look(page)
+
+
+def demand_a_verified_identity(operator: Page, citizen: Page) -> None:
+    operator.locator("#identity-required").check()
+    click(operator, "保存选择")
+    citizen.goto(f"{ITEM}?lang=zh-Hans")
+    citizen.goto(f"{ITEM}/apply")
+    expect(citizen.locator("main")).to_contain_text("办这件事，要先核实身份")
+    citizen.get_by_text("姓名或证件号码填错了").click()
+    citizen.locator("#number").fill(registration.new_number(1891))
+    click(citizen, "核实身份")
+    citizen.wait_for_url(f"**{ITEM}/apply")
 
 
 # the limit includes the start of a second platform
 @pytest.mark.timeout(600)
 def test_a_new_city_decides_its_first_case_and_shows_nothing_of_the_demo(platform, browser, base, tmp_path):  # noqa: F811
     photo = photo_of(tmp_path, "photo")
-    with visiting(browser, base, "zh-Hans") as operator:
+    with (
+        visiting(browser, base, "zh-Hans") as operator,
+        visiting(browser, base, "zh-Hans") as citizen,
+        visiting(browser, base, "zh-Hans") as officer,
+    ):
         name_the_platform(operator, platform, photo)
         import_the_workbook(operator, tmp_path / "city.xlsx")
         finish_the_checklist(operator, platform)
 
-    with visiting(browser, base, "zh-Hans") as citizen, visiting(browser, base, "zh-Hans") as officer:
         address = register_and_apply(citizen, platform, photo)
         case = citizen.url.partition("?")[0]
         join_and_approve(officer, platform)
@@ -160,6 +181,10 @@ def test_a_new_city_decides_its_first_case_and_shows_nothing_of_the_demo(platfor
         look(citizen, "/?q=", "/halls", "/help", "/privacy", "/messages/new", "/inbox", "/kiosk/", f"{case}/result")
         translated = ("/", "/app/", ITEM, f"/halls/{hall['code']}", case)
         look(citizen, *translated, *(f"{url}?lang=en" for url in translated))
+        assert "未经实名核验的情况下批准" in officer.request.get(case, headers=AS_PAGE).text()
+        assert "identity-optional" in call_command(platform.environment, "doctor", "--json")[1]
+        demand_a_verified_identity(operator, citizen)
+        assert "identity-optional" not in call_command(platform.environment, "doctor", "--json")[1]
 
     recipients = set()
     for file in (platform.state.mail / "new").iterdir():

@@ -23,6 +23,7 @@ from tests.support.rating.transactions import rating_transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 ITEM = "residence-permit"
+ACCOUNT = {"name": "周小梅", "documents": [], "verification": None}
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 
@@ -39,7 +40,7 @@ class Counter:
 
     def within(self, actor, work, *arguments, **more):
         with self.database.transaction() as session:
-            return work(transaction(session, actor, NOW), *arguments, **more)
+            return work(transaction(session, actor, NOW, account=ACCOUNT), *arguments, **more)
 
     def events(self, number):
         with self.database.transaction() as session:
@@ -53,7 +54,7 @@ def counter(cases_database):
 
 
 @pytest.mark.parametrize(
-    ("has_key", "has_draft", "query_count", "trips"), [(False, False, 4, 2), (True, False, 5, 2), (True, True, 9, 5)]
+    ("has_key", "has_draft", "query_count", "trips"), [(False, False, 5, 2), (True, False, 6, 2), (True, True, 10, 5)]
 )
 def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips):
     key = str(uuid.uuid4()) if has_key else None

@@ -43,7 +43,7 @@ def contacts(driver, subjects):
 def test_only_what_is_confirmed_is_known_of_a_person(signed_in):
     subject, number = signed_in.account.subject, new_id_number()
     expected = {"name": "Test Person", "is_name_confirmed": False, "documents": [], "phone": None, "email": None}
-    assert known_facts(signed_in) == expected | {"postal_address": None, "language": "zh-Hans"}
+    assert known_facts(signed_in) == expected | {"postal_address": None, "language": "zh-Hans", "verification": None}
     phone = f"+86136{secrets.randbelow(10**8):08}"
     with signed_in.database.transaction() as session:
         persons.save(session, signed_in.vault, subject, Particulars(number), signed_in.now)
@@ -52,6 +52,12 @@ def test_only_what_is_confirmed_is_known_of_a_person(signed_in):
     known = known_facts(signed_in)
     assert (known["is_name_confirmed"], known["documents"], known[PHONE]) == (True, [["id_number", number]], None)
     assert known["postal_address"] == ADDRESS
+    with signed_in.database.transaction() as session:
+        persons.raise_level(session, subject, 2, "registry", None, signed_in.now)
+    stranger = signed_in.register()
+    known = known_facts(signed_in, Actor(subject, "web", act=stranger.subject, acr=2))
+    assert known["verification"]["method"] == "registry"
+    assert known["agent"] == {"name": stranger.name, "verification": None}
 
 
 def test_a_client_has_no_known_facts(driver):

@@ -366,6 +366,7 @@ def problems_with(monkeypatch, parts):
         "external_logins.read",
         "places_file.find",
         "initial_setup.find",
+        "verified_identity.find",
         "command.unfinished_upgrade.find",
     ):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])

@@ -28,6 +28,7 @@ FOUND_BY = (
     "doctor/places_file",
     "doctor/manual_repairs",
     "doctor/initial_setup",
+    "doctor/verified_identity",
     "common/unfinished_upgrade",
     "doctor/wrongly_issued_results",
     "common/process_status",

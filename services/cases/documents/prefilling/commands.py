@@ -14,8 +14,9 @@ from services.cases.catalogue.joint_parts import asked_of
 from services.cases.core.joint_parts import store as joint_store
 from services.cases.core.store import clear_identified
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.account_comparison import find_differing
+from services.cases.documents.applicant_identity.commands import update_filer
 from services.cases.documents.prefilling import store
-from services.cases.documents.prefilling.account_mismatches import find_differing
 from services.cases.documents.prefilling.id_card_waiver import is_about_account
 from services.cases.rules.workflow.case import Case
 
@@ -54,6 +55,7 @@ def update_mismatches(
         found = [field for field in found if field in asked]
     _require_own_company(item, found)
     store.save_differing(tx.session, joint or number, item.code, found)
+    update_filer(tx, joint or number, item, answers)
 
 
 def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: Mapping[str, Any]) -> None:

@@ -13,7 +13,7 @@ from onehall.contracts.actors import IN_PERSON
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
-from services.cases.documents.prefilling.account_mismatches import find_differing
+from services.cases.documents.applicant_identity.account_comparison import find_differing
 
 
 def is_identified(
@@ -31,6 +31,11 @@ def is_identified(
 
 
 def is_about_account(item: ServiceItem, answers: Mapping[str, Any], account: Mapping[str, Any]) -> bool:
+    if "verification" in account and account["verification"] is None and "company" not in account:
+        # a visit that began with a code from a phone has level 3, although nobody has seen a card
+        return False
+    if (agent := account.get("agent")) and agent["verification"] is None:
+        return False
     fields = _identifying(item, answers)
     if ID_NUMBER in fields.values() and not account.get("documents"):
         return False

@@ -20,6 +20,7 @@ from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithd
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.application_payload import Application
@@ -96,6 +97,9 @@ def begin_draft(
     With `is_ahead`, fields are filled in even if the form will only show them after other answers.
     """
     roles.require_registered(account)
+    if tx.actor.counter:
+        # a counter has no start page, which tells everybody else before they type
+        require_verified(tx, item, account)
     given = require_object(form or {})
     found = known_answers(tx, item, account, given, is_ahead=is_ahead)
     answers = {name: value for name, (value, _) in found.items()}

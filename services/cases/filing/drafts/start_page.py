@@ -11,6 +11,7 @@ from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.queries import certificates_of
@@ -29,10 +30,11 @@ def get_start(
 
     `answers` are dates that the person has typed on that page. `questions` are the dates that decide a condition, each
     with the known answer and its source. Dates that the platform knows and that meet the condition are left out. Nobody
-    is refused here, because the department decides. Raise `InvalidInput` for an answer that is not a date, or
-    `ItemNotOnline`.
+    is refused for a condition, because the department decides. Raise `InvalidInput` for an answer that is not a date,
+    `ItemNotOnline`, or the errors of `require_verified`.
     """
     offered = tx.catalogue.get_online(item)
+    require_verified(tx, item, account)
     drafts, existing = list_drafts(tx, item)["items"], list_existing(tx, offered)
     conditions: Sequence[Mapping[str, Any]] = offered.description.get("conditions", ())
     if not conditions:

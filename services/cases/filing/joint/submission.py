@@ -12,6 +12,7 @@ from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.store import load_resolved
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.evidence import consent
@@ -50,6 +51,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     if number is None:
         return require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
     joint = replace(joint, number=number)
+    record_filer(tx, number, item, filing.answers)
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
     begun = _begin_parts(tx, filing, joint, ready, unused)

@@ -86,6 +86,8 @@ class Details:
     granted: Mapping[str, Any] | None = None
     appointment: Appointment | None = None
     on_paper: bool = False
+    unverified: str | None = None
+    """`ask` stops an approval for somebody whose identity is not verified, and `confirmed` goes into the history."""
 
 
 NO_DETAILS: Final = Details()

@@ -23,7 +23,19 @@ MAX_COPIES: Final = 99
 MAX_VENUE: Final = 200
 
 _CODES: Final = ("reason", "to", "way", "region", "tracking")
-_OTHERS: Final = ("missing", "papers", "until", "seen", "with_photo", "newer", "granted", "appointment", "on_paper")
+_OTHERS: Final = (
+    "missing",
+    "papers",
+    "until",
+    "seen",
+    "with_photo",
+    "newer",
+    "unverified",
+    "granted",
+    "appointment",
+    "on_paper",
+)
+_UNVERIFIED: Final = ("ask", "confirmed")
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
 _TIME: Final = re.compile("([01][0-9]|2[0-3]):[0-5][0-9]")
@@ -51,6 +63,7 @@ def read(raw: object) -> Details:
         seen=seen,
         with_photo=raw.get("with_photo") is True,
         newer=_newer(raw.get("newer")),
+        unverified=_unverified(raw.get("unverified")),
         granted=_granted(raw.get("granted")),
         appointment=appointment(raw.get("appointment")),
         on_paper=raw.get("on_paper") is True,
@@ -87,6 +100,12 @@ def appointment(raw: object) -> Appointment | None:
         raise InvalidInput(errors)
     on = date.fromisoformat(str(typed.day(str(values["on"]))))
     return Appointment(on, str(values["place"]), values["time"], values["who"])
+
+
+def _unverified(raw: object) -> str | None:
+    if raw is not None and raw not in _UNVERIFIED:
+        raise InvalidInput([validation.field_error("/unverified", "enum", list(_UNVERIFIED))])
+    return str(raw) if raw else None
 
 
 def _newer(raw: object) -> str | None:

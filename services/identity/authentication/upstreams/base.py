@@ -262,6 +262,11 @@ class Options(BaseModel):
         """Whether the operator has asked for identity documents, so that it is a mistake if none arrives."""
         return False
 
+    @property
+    def verifies_identity(self) -> bool:
+        """Whether a sign-in can confirm a citizen's identity document."""
+        return self.expects_document
+
     def redact(self, text: str) -> str:
         """Return a message of the upstream without our secrets, which it may quote."""
         for _, value in self:

@@ -14,6 +14,7 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from services.identity.core import tables as identity_tables
+from services.identity.core.assurance import REGISTRY
 from services.identity.core.encryption import DecryptionError
 from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, Particulars
 from services.identity.core.identifiers.tables import assurance_changes, identifiers
@@ -291,6 +292,11 @@ def record_level(
     """Record who has given these accounts their level of assurance, and how."""
     change = {"level": level, "method": method, "by": by, "at": now}
     session.execute(insert(assurance_changes), [{"subject": subject} | change for subject in subjects])
+
+
+def has_verified_by_registry(session: Session) -> bool:
+    by_registry = select(assurance_changes.c.id).where(assurance_changes.c.method == REGISTRY)
+    return bool(session.execute(select(by_registry.exists())).scalar_one())
 
 
 def list_levels(session: Session, subject: str) -> list[Any]:

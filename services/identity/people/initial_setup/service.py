@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from chassis.runtime.rpc import rpc
+from onehall.contracts.responses.launch_readiness import StaffReadiness
+from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.people.initial_setup import commands, queries
 
@@ -9,4 +12,11 @@ from services.identity.people.initial_setup import commands, queries
 class NewPlatformEntrypoints(IdentityBase):
     get_first_operator_link = rpc_in_transaction(commands.require_link)
     create_first_operator = rpc_with_call(commands.create_operator)
-    get_staff_readiness = rpc_in_transaction(queries.get_readiness)
+
+    @rpc
+    def get_staff_readiness(self) -> StaffReadiness:
+        with self._transaction() as tx:
+            readiness = queries.get_readiness(tx)
+            has_registry = self.settings.registry_url is not None
+            readiness["verifies_online"] = has_registry or bool(verifying_logins.list_labels(tx))
+            return readiness

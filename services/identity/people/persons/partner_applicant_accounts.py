@@ -85,6 +85,7 @@ def _identify(tx: Transaction, card: Card) -> dict[str, Any] | None:
     account = {
         "name": card.name,
         "is_name_confirmed": True,
+        "verification": {"method": PARTNER, "at": tx.now.isoformat()},
         "language": found.locale,
         "documents": [list(card.document)],
         "phone": None,

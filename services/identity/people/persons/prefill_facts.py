@@ -7,10 +7,12 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import Row
+from sqlalchemy import Row, text
 
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import Actor
+from onehall.contracts.identity_verification import Person, Verification
+from services.identity.core.assurance import CHECKED, COUNTER
 from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL, PHONE
 from services.identity.core.identifiers.store import decrypt_row
 from services.identity.core.transaction import Transaction
@@ -23,7 +25,7 @@ _FIND = Prepared(
     "known_facts",
     """
     SELECT account.subject, account.name, account.locale, known.kind, known.sealed, known.key_id,
-        postal.sealed AS postal_address
+        postal.sealed AS postal_address, account.assurance, known.confirmed_at, rise.method, rise.at AS verified_at
     FROM accounts AS account
     -- of somebody who has only sent a written authority, the clerk has read the number there
     LEFT JOIN identifiers AS known ON known.subject = account.subject AND (
@@ -31,9 +33,18 @@ _FIND = Prepared(
         OR known.subject = ANY (:absent) AND known.kind = ANY (:documents) AND account.password_hash IS NULL
     )
     LEFT JOIN postal_addresses AS postal ON postal.subject = account.subject
+    LEFT JOIN LATERAL (
+        SELECT method, at FROM assurance_changes WHERE subject = account.subject ORDER BY id DESC LIMIT 1
+    ) AS rise ON true
     WHERE account.subject = ANY (:subjects) AND account.closed_at IS NULL AND account.disabled_at IS NULL
     ORDER BY account.subject, known.kind
     """,
+)
+_MEMBERS_AT_COUNTER = text(
+    """
+    SELECT DISTINCT member.person FROM visits JOIN company_members AS member ON member.id = visits.membership
+    WHERE visits.subject = :company AND visits.clerk = :clerk AND visits.ends_at > :now
+    """
 )
 
 
@@ -46,6 +57,9 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
     `language` is the one that the person chose last. For a company, these are the facts of the member who acts (none
     at a counter), and `company` has its own.
 
+    `verification` says who has confirmed the person's identity, or is None. `agent` has the name and the verification
+    of the guardian, agent or company's member who acts.
+
     The access log gets no entry here. The service `cases` decides which of these facts a form may show, and records it.
     """
     return list_known_facts(tx, [tx.actor])[0]
@@ -53,12 +67,43 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
 
 def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str, Any] | None]:
     """Return what `get_known_facts` returns, for several callers at once. This needs only one statement in the
-    database, and one more for each company."""
+    database, and one more for each company (two at a counter)."""
     subjects = [actor.hand if actor.is_company and actor.speaks_for_applicant else actor.subject for actor in actors]
     absent = [actor.subject for actor in actors if actor.is_absent]
-    rows = _FIND.execute(tx.session, {"subjects": subjects, "absent": absent, "documents": list(DOCUMENTS)}).all()
+    agents = [_find_agent(tx, actor) for actor in actors]
+    wanted = [*subjects, *filter(None, agents)]
+    rows = _FIND.execute(tx.session, {"subjects": wanted, "absent": absent, "documents": list(DOCUMENTS)}).all()
     known = {subject: _facts(tx, list(found)) for subject, found in groupby(rows, attrgetter("subject"))}
-    return [_with_company(tx, actor, known.get(subject)) for actor, subject in zip(actors, subjects, strict=True)]
+    results = []
+    for actor, subject, agent in zip(actors, subjects, agents, strict=True):
+        facts = _with_company(tx, actor, known.get(subject))
+        if facts is not None and agent in known:
+            facts = facts | {"agent": Person(name=known[agent]["name"], verification=known[agent]["verification"])}
+        results.append(facts)
+    return results
+
+
+def _find_agent(tx: Transaction, actor: Actor) -> str | None:
+    """Return the account of the person who acts for the applicant. A clerk only types what somebody else says."""
+    if actor.channel != "hall":
+        return actor.act
+    if not actor.is_company:
+        return None
+    visit = {"company": actor.subject, "clerk": actor.act, "now": tx.now}
+    members = tx.session.execute(_MEMBERS_AT_COUNTER, visit).scalars().all()
+    # the actor does not name its visit, so with two open ones the member is unknown
+    return str(members[0]) if len(members) == 1 else None
+
+
+def _verification(rows: Sequence[Row[Any]]) -> Verification | None:
+    """The level alone is not enough: an account that was opened for somebody absent has level 2, too."""
+    document = next((row for row in rows if row.kind in DOCUMENTS and row.confirmed_at), None)
+    if document is None or document.assurance < CHECKED:
+        return None
+    if document.method is None:
+        # a clerk opens a ward's account at the highest level, so it was never raised
+        return {"method": COUNTER, "at": document.confirmed_at.isoformat()}
+    return {"method": document.method, "at": document.verified_at.isoformat()}
 
 
 def _with_company(tx: Transaction, actor: Actor, facts: dict[str, Any] | None) -> dict[str, Any] | None:
@@ -76,6 +121,7 @@ def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:
     return {
         "name": account.name,
         "is_name_confirmed": bool(documents),
+        "verification": _verification(rows),
         "language": account.locale,
         "documents": documents,
         "phone": known.get(PHONE),

@@ -10,6 +10,7 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from onehall.contracts.actors import SYSTEM, Actor
+from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.core.identifiers import store as persons
 from services.identity.core.rate_limits import limiter
@@ -64,7 +65,7 @@ class PersonEntrypoints(IdentityBase):
     @rpc
     def get_assurance(self) -> dict[str, Any]:
         with self._transaction() as tx:
-            shown = assurance_levels.get_assurance(tx)
+            shown = assurance_levels.get_assurance(tx) | {"logins": verifying_logins.list_labels(tx)}
         return shown | {"registry": self.settings.registry_url is not None}
 
     @rpc

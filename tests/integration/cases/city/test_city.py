@@ -13,12 +13,12 @@ import yaml
 from sqlalchemy import event, text
 from sqlalchemy.engine import Engine
 
-from chassis.db import startup_log
+from chassis.db import feature_gates, startup_log
 from chassis.domain import places_file
 from cli.doctor import places_file as doctor
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.hall_queue import store as tickets
 from services.cases.integrations.subscriptions import commands as subscriptions
@@ -75,9 +75,23 @@ def test_only_the_demo_has_the_shipped_places(cases_database):
 def test_only_operators_edit_the_city(demo):
     others = [{"roles": ()}, {"roles": ("officer", "supervisor")}, {"act": "somebody"}, {"subject": "web"}]
     calls = {"get_city_source": (), "save_site": ({}, 1), "change_directory": ({"put": CITY}, 1, NOBODY)}
+    calls["save_identity_requirement"] = ("required",)
     for fields, (method, arguments) in product(others, calls.items()):
         with pytest.raises(NotPermitted):
             demo.call(method, *arguments, actor=replace(OPERATOR, **fields))
+
+
+def test_the_demand_for_a_verified_identity_waits_for_the_upgrade_and_survives_other_changes(demo, monkeypatch):
+    with pytest.raises(InvalidInput):
+        demo.call("save_identity_requirement", "yes", actor=OPERATOR)
+    with monkeypatch.context() as patch:
+        patch.setattr(feature_gates, "is_finished", lambda *_: False)
+        with pytest.raises(ActionNotAllowed):
+            demo.call("save_identity_requirement", "required", actor=OPERATOR)
+    assert "needs_verified_identity" not in demo.call("get_item", "residence-permit")
+    demo.call("save_identity_requirement", "required", actor=OPERATOR)
+    change(demo, **CITY)
+    assert demo.call("get_item", "residence-permit")["needs_verified_identity"]
 
 
 def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_database, seeded, run):

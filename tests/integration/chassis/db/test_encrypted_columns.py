@@ -228,6 +228,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
             {"subscription": subscription, "secret": old.encrypt(b"new"), "former": old.encrypt(b"old")},
         )
         drafts.insert(session, cipher_for(encryption.DRAFTS, COOKIE_KEY), draft)
+        filer = cipher_for(encryption.FILERS, COOKIE_KEY).encrypt(b"{}", owner.encode())
+        session.execute(text("INSERT INTO case_filers VALUES (:number, :content)"), {"number": owner, "content": filer})
         file = str(uuid.uuid4())
         name = cipher_for(encryption.FILES, COOKIE_KEY).encrypt(b"lease.pdf", file.encode())
         session.execute(

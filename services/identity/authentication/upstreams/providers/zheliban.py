@@ -75,6 +75,10 @@ class ZhelibanOptions(Options):
     )
 
     @property
+    def verifies_identity(self) -> bool:
+        return True
+
+    @property
     def source(self) -> str:
         return f"{self.portal} {self.app_id}"
 

@@ -58,6 +58,10 @@ class ServicecodeOptions(Options):
     )
 
     @property
+    def verifies_identity(self) -> bool:
+        return True
+
+    @property
     def source(self) -> str:
         return f"{self.portal} {self.service_code}"
 

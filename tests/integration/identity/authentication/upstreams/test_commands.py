@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -11,7 +12,7 @@ import pytest
 from chassis.observability import dependency_health
 from cli.doctor import external_logins
 from cli.doctor.dependency_reports import DependencyReport
-from services.identity.authentication.upstreams import commands, store
+from services.identity.authentication.upstreams import commands, store, verifying_logins
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.accounts.roles import Post
 from tests.support.fakes.staff_oidc_provider import command, provider
@@ -35,6 +36,18 @@ def test_a_new_secret_changes_nothing_else(provider, command):
         row = store.get(session, provider.name)
     stored = commands.decrypt_options(provider.driver.keys.cipher("upstreams"), KINDS["openid"], row)
     assert stored.client_secret.get_secret_value() == "n3w"
+
+
+@pytest.mark.parametrize(
+    ("claim", "is_open", "is_offered"), [("id", True, True), ("id", False, False), ("", True, False)]
+)
+def test_only_an_open_login_that_sends_documents_verifies_people(provider, command, claim, is_open, is_offered):
+    label = {"zh-Hans": provider.name}
+    assert command("upstream", "add", provider.name, "--set", f"document_claim={claim}")[0] == 0
+    with provider.driver.database.transaction() as session:
+        store.save(session, replace(store.get(session, provider.name), label=label))
+        store.set_open(session, provider.name, is_open=is_open)
+        assert (label in verifying_logins.list_labels(provider.driver.tx(session))) is is_offered
 
 
 def test_a_setting_can_be_cleared_and_a_label_changed(provider, command):

@@ -202,6 +202,8 @@ def test_a_clerk_acts_for_the_company_of_an_unrestricted_member(driver, owner, c
     secret = visit(handler, handler.id)
     claims = claims_of(provide(driver, counter_visits.get_visit, secret)["access_token"])
     assert (claims["sub"], claims["act"]["sub"]) == (company, clerk.subject)
+    facts = run(driver, Actor(company, "hall", "hall", act=clerk.subject, acr=3), prefill_facts.get_known_facts)
+    assert facts["agent"]["name"] == "张三"
     assert "张三" in [each["name"] for each in owner.do(queries.list_access_log, owner.id)["items"]]
     owner.do(members.end, handler.id)
     with pytest.raises(SessionEnded):
@@ -212,7 +214,8 @@ def test_forms_get_the_facts_of_the_company_and_only_of_the_member_who_acts(driv
     handler = owner.add()
     actors = [Actor(company, channel, channel, act=handler.account.subject, acr=3) for channel in ("web", "hall")]
     online, at_counter, personal = run(driver, None, prefill_facts.list_known_facts, [*actors, handler.actor])
-    assert online == personal | {"company": at_counter["company"]}
+    agent = {"name": personal["name"], "verification": personal["verification"]}
+    assert online == personal | {"company": at_counter["company"], "agent": agent}
     assert (online["company"]["name"], online["company"]["representative"]) == (NAME, "唐老板")
     assert (at_counter["name"], at_counter["documents"]) == ("", [])
 

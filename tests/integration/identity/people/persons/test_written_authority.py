@@ -62,6 +62,7 @@ def test_nobody_has_seen_the_applicant_so_the_level_is_lower(driver, counter, ci
     with driver.database.transaction() as session:
         tx = driver.tx(session, applicant)
         assert get_known_facts(tx)["documents"] == [["id_number", number]]
+        assert get_known_facts(tx)["verification"] is None
         assert not is_served(session, counter.clerk.subject, applicant.subject, driver.now), "no recovery for them"
         log = list_entries(
             driver.tx(session, Actor(applicant.subject, "web")), None, number=None, cursor=None, limit=None

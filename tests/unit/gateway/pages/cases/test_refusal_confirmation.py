@@ -86,10 +86,22 @@ def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
         assert re.findall(r">(for \w+)</option>", page) == offered
 
 
+def test_a_service_that_cannot_ask_about_the_identity_still_approves() -> None:
+    # Version skew with 0.5: its `cases` refuses details that it does not know.
+    def act(_number, _action, _note, _form, details, _version):
+        if details:
+            raise InvalidInput([{"pointer": "/unverified", "rule": "additionalProperties", "value": False}])
+
+    rpc, gateway = officer()
+    rpc.answers["cases.act_on_case"] = act
+    assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
+    assert [call[4] for call in rpc.of("cases.act_on_case")] == [{"unverified": "ask"}, None]
+
+
 def test_approving_is_one_press() -> None:
     rpc, gateway = officer()
     assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, None, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, {"unverified": "ask"}, [1])]
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,12 @@ from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.staff_admin import AT, PAGE, POSTED, at
 
 SITE = {name: named("云溪") for name in ("name", "privacy_controller", "privacy_contact")}
-CATALOGUE = {"online": {"civil-affairs": 2}, "of_demo": []}
+CATALOGUE = {
+    "online": {"civil-affairs": 2},
+    "of_demo": [],
+    "verified_identity": "optional",
+    "can_choose_identity": True,
+}
 STAFF = {"people": 3, "officers": {"market-regulation": 1}, "email_confirmed_at": AT}
 LINK = "/first-operator/the-code"
 FORM = {"name": "<b>王丽</b>", "username": "wang.li", "password": "a quiet river", "again": "a quiet river"}
@@ -41,13 +46,32 @@ def open_steps(html):
         ("email", {"staff": {"email_confirmed_at": None}}, "Send a test email"),
         ("services", {"catalogue": {"online": {}}}, "onehall catalogue copy"),
         ("services", {"catalogue": {"of_demo": ["elderly-card"]}}, "onehall catalogue withdraw --demo"),
+        ("identity", {"catalogue": {"verified_identity": None}}, "Save the choice"),
+        ("identity", {"catalogue": {"verified_identity": None, "can_choose_identity": False}}, "upgrade finish"),
     ],
 )
 def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, message):
     _, gateway = operator(**state)
     assert gateway.get("/operator/").headers["location"] == "/operator/checklist"
     html = gateway.get("/operator/checklist", headers=PAGE).text
-    assert (open_steps(html), message in html, "4 of 5 steps" in html) == ([step], True, True)
+    assert (open_steps(html), message in html, "5 of 6 steps" in html) == ([step], True, True)
+
+
+@pytest.mark.parametrize(
+    ("is_set_up", "templates", "summary", "tags"),
+    [
+        (True, "en=1", "You can open the platform", ["Set up"] * 3),
+        (False, "", "without: Online identity checks, Text messages, Electronic seal", ["Not set up"] * 3),
+        (True, None, "without: Text messages.", ["Set up", "Not known", "Set up"]),
+    ],
+)
+def test_the_checklist_names_the_external_systems_that_are_missing(monkeypatch, is_set_up, templates, summary, tags):
+    if templates is not None:
+        monkeypatch.setenv("ONEHALL_SMS_TEMPLATES", templates)
+    _, gateway = operator(catalogue={"has_seals": is_set_up}, staff={"verifies_online": is_set_up})
+    html = gateway.get("/operator/checklist", headers=PAGE).text
+    assert summary in html
+    assert re.findall(">(Set up|Not set up|Not known)<", html) == tags
 
 
 def test_an_operator_who_must_sign_in_first_comes_back_for_the_choice_of_the_first_page():

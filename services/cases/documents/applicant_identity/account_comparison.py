@@ -1,11 +1,12 @@
-"""Compares a form with what the applicant's account has confirmed. Differences are shown to the officer.
+"""Compares a form with what the applicant's account has confirmed. An answer that neither differs nor matches was not
+compared.
 
 This module uses no clock and no database.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any, Final
 
@@ -26,12 +27,27 @@ def find_differing(
 
     `account` is the response of `identity.get_known_facts`. Fields that the person has left empty do not count.
     """
-    found = []
-    for name, field in form["properties"].items():
-        compare, answer = _COMPARED.get(field.get(MARK, "")), answers.get(name)
-        if compare and isinstance(answer, str) and answer and compare(answer, account, simplify) is False:
-            found.append(name)
-    return found
+    comparable = list_comparable(form, answers)
+    return [field for field, fact, answer in comparable if _COMPARED[fact](answer, account, simplify) is False]
+
+
+def find_matches(
+    form: Mapping[str, Any], answers: Mapping[str, Any], account: Mapping[str, Any], simplify: Simplify
+) -> list[list[str]]:
+    """Return the fact and the answer of each field that equals what the account has confirmed."""
+    if not account.get("verification"):
+        # a clerk has copied name and number from a written authority, so equal answers prove nothing
+        account = {**account, "is_name_confirmed": False, "documents": []}
+    comparable = list_comparable(form, answers)
+    return [[fact, answer] for _, fact, answer in comparable if _COMPARED[fact](answer, account, simplify)]
+
+
+def list_comparable(form: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
+    """Yield the name, the fact and the answer of each answered field that an account may know."""
+    for name, field in form.get("properties", {}).items():
+        answer = answers.get(name)
+        if field.get(MARK) in _COMPARED and isinstance(answer, str) and answer:
+            yield name, field[MARK], answer
 
 
 def _is_name(answer: str, account: Mapping[str, Any], simplify: Simplify) -> bool | None:

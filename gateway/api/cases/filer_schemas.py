@@ -1,0 +1,30 @@
+"""The schemas that say who has filed a case."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from pydantic import BaseModel, Field
+
+from onehall.contracts.identity_verification import Comparison, Route, Status
+
+
+class IdentityVerification(BaseModel):
+    method: str = Field(examples=["registry", "upstream", "counter", "partner"], description="who has confirmed it")
+    at: datetime
+
+
+class FilingPerson(BaseModel):
+    name: str = Field(description="the name of the account. Without `verification`, nobody has confirmed it")
+    verification: IdentityVerification | None
+
+
+class FiledBy(BaseModel):
+    identity: Status = Field(description="`verified` only if that is true of `person` and of `agent`")
+    route: Route | None = Field(description="how it was filed, or null if that was not recorded")
+    person: FilingPerson | None = Field(description="the applicant, unless that is a company")
+    company: str | None = Field(description="the name of the company that applies")
+    agent: FilingPerson | None = Field(description="the guardian, agent or company's member who has filed it")
+    comparisons: dict[str, Comparison] = Field(
+        description="the answers about the applicant, by field, compared with what the account has confirmed"
+    )

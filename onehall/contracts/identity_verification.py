@@ -1,0 +1,44 @@
+"""Who has filed a case, and whether their identity was verified.
+
+An identity is verified if a register, an external login, a clerk or a partner has confirmed who somebody is. A second
+factor has not: it raises the level of assurance (`acr`), but everybody can add one to an account with a false name.
+"""
+
+from typing import Final, Literal, TypedDict
+
+Status = Literal["verified", "unverified", "not-recorded"]
+Comparison = Literal["same", "differs", "not-compared"]
+Route = Literal["self", "agent", "counter", "written-authority", "partner"]
+Requirement = Literal["required", "optional"]
+REQUIREMENTS: Final[tuple[Requirement, ...]] = ("required", "optional")
+
+
+class Verification(TypedDict):
+    """`method` says who has confirmed the identity, such as `registry`, `upstream`, `counter` or `partner`."""
+
+    method: str
+    at: str
+
+
+class Person(TypedDict):
+    """Without a `verification`, the `name` is only what the person has stated."""
+
+    name: str
+    verification: Verification | None
+
+
+class Filer(TypedDict):
+    """The applicant is a `person` or has the name `company`. `agent` is the guardian, the agent or the company's member
+    who has filed for them. `identity` is `verified` if it is for each of these people."""
+
+    identity: Status
+    route: Route | None
+    person: Person | None
+    company: str | None
+    agent: Person | None
+
+
+class FiledBy(Filer):
+    """`comparisons` has an outcome for each answer that is about the applicant."""
+
+    comparisons: dict[str, Comparison]

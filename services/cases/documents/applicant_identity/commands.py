@@ -1,0 +1,69 @@
+"""Records who has filed a case, and guards the approval for somebody whom nobody has verified."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from chassis.util.chinese_scripts import to_simplified
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.identity_verification import Person
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity import store
+from services.cases.documents.applicant_identity.account_comparison import find_matches
+from services.cases.documents.applicant_identity.filer import describe_filer, identity_status
+from services.cases.documents.applicant_identity.requirement import require_verified
+from services.cases.rules.workflow.case import Change
+
+
+def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    """Record who files a case or a joint case. Raise the errors of `require_verified`."""
+    require_verified(tx, item.code, tx.account)
+    filer = describe_filer(tx.actor, tx.account, tx.now)
+    if filer["route"] is not None:
+        store.save(tx, number, {"filer": filer, "subject": tx.actor.hand, "matches": _matches(tx, item, answers)})
+
+
+def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+    """Compare corrected answers with the account, and record if somebody was verified since the filing."""
+    current = describe_filer(tx.actor, tx.account, tx.now)
+    record = store.lock(tx, number) if current["route"] else None
+    if record is None:
+        return
+    filer = record["filer"]
+    is_same_agent = current["route"] == "agent" and record["subject"] == tx.actor.hand
+    if filer["company"] is not None and not is_same_agent:
+        # the personal facts are those of another member than the one whom the record names
+        return
+    if filer["person"] and filer["person"]["verification"] is None and _is_verified(current["person"]):
+        filer["person"] = current["person"]
+    if is_same_agent and _is_verified(current["agent"]):
+        filer["agent"] = current["agent"]
+    filer["identity"] = identity_status(filer)
+    record["matches"] += [match for match in _matches(tx, item, answers) if match not in record["matches"]]
+    store.save(tx, number, record)
+
+
+def confirm_unverified(tx: Transaction, change: Change, choice: str | None) -> Change:
+    """Return an approval whose history entry keeps the officer's confirmation, if one was needed.
+
+    With the choice `ask`, raise `InvalidInput` instead. API clients that send no choice approve without one.
+    """
+    if choice is None:
+        return change
+    record = store.lock(tx, change.case.joint or change.case.number)
+    if record is None or record["filer"]["identity"] != "unverified":
+        return change
+    if choice == "ask":
+        raise InvalidInput([Fault(pointer="/unverified", rule="unverified", value=True)])
+    return replace(change, details={**change.details, "unverified": "confirmed"})
+
+
+def _is_verified(person: Person | None) -> bool:
+    return person is not None and person["verification"] is not None
+
+
+def _matches(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[list[str]]:
+    return find_matches(item.description["form"], answers, tx.account or {}, to_simplified)

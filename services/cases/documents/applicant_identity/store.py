@@ -1,0 +1,45 @@
+"""The table `case_filers`: one encrypted record for each filing. The parts of a joint case share its record."""
+
+from __future__ import annotations
+
+import json
+from typing import Final, TypedDict
+
+from sqlalchemy import text
+
+from chassis.db.prepared_statements import Prepared
+from onehall.contracts.identity_verification import Filer
+from services.cases.core.transaction import Transaction
+
+_SAVE: Final = Prepared(
+    "save_filer",
+    "INSERT INTO case_filers (number, content) VALUES (:number, :content)"
+    " ON CONFLICT (number) DO UPDATE SET content = excluded.content",
+)
+_LOCK: Final = text("SELECT content FROM case_filers WHERE number = :number FOR UPDATE")
+
+
+class FilerRecord(TypedDict):
+    """`subject` is the account that has sent the filing. `matches` are pairs of a fact and an answer that was equal to
+    the account's. The answer is stored, so that a changed one never inherits its outcome."""
+
+    filer: Filer
+    subject: str
+    matches: list[list[str]]
+
+
+def save(tx: Transaction, number: str, record: FilerRecord) -> None:
+    content = tx.ciphers.filers.encrypt(json.dumps(record, ensure_ascii=False).encode(), number.encode())
+    _SAVE.execute_with_next(tx.session, {"number": number, "content": content})
+
+
+def lock(tx: Transaction, number: str) -> FilerRecord | None:
+    return decrypt(tx, number, tx.session.execute(_LOCK, {"number": number}).scalar())
+
+
+def decrypt(tx: Transaction, number: str, content: bytes | None) -> FilerRecord | None:
+    if content is None:
+        return None
+    plain = tx.ciphers.filers.decrypt_or_none(bytes(content), number.encode())
+    record: FilerRecord | None = json.loads(plain) if plain else None
+    return record

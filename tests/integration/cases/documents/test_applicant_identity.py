@@ -1,0 +1,186 @@
+"""Staff learn who has filed a case, and nothing counts as checked that nobody has checked."""
+
+import uuid
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import text
+
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import VERIFIED_APPLICANT, VERIFIED_IDENTITY, InvalidInput, NotPermitted
+from services.cases.casework.case_actions import act_on_case
+from services.cases.casework.case_file import get_case, get_history
+from services.cases.casework.one_step_decision import decide_at_once
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.documents.applicant_identity.requirement import is_required
+from services.cases.documents.prefilling.id_card_waiver import is_about_account
+from services.cases.filing.application_checks import prepare_filing
+from services.cases.filing.application_payload import Application
+from services.cases.filing.joint import application_checks as joint_checks
+from services.cases.filing.joint.commands import submit_joint_case
+from services.cases.filing.submission import submit_case
+from services.cases.rules.workflow.permissions import ANY_VERSION
+from tests.support.cases.transactions import SHIPPED, opened
+
+ITEM = "residence-permit"
+FORM = SHIPPED.get(ITEM).description["example"]
+BY_REGISTRY = {"method": "registry", "at": "2026-01-05T02:00:00+00:00"}
+UNVERIFIED = {"name": "周小梅", "is_name_confirmed": False, "documents": [], "verification": None}
+VERIFIED = {
+    "name": FORM["full_name"],
+    "is_name_confirmed": True,
+    "documents": [["id_number", FORM["id_number"]]],
+    "verification": BY_REGISTRY,
+}
+ABSENT = VERIFIED | {"verification": None}
+CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
+OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
+AS_AGENT = {"act": "son", "mandate": Mandate(item=ITEM)}
+AT_COUNTER = {"act": "carol", "channel": "hall", "acr": 3}
+
+
+class Office:
+    def __init__(self, database):
+        self.database = database
+        # level 2, as everybody has who signs in with two factors
+        self.citizen = Actor(str(uuid.uuid4()), "web", acr=2)
+        self.city_choice = None
+
+    def run(self, actor, function, *arguments, account=None, **named):
+        with opened(self.database, actor=actor, account=account, verified_identity=self.city_choice) as tx:
+            return function(tx, *arguments, **named)
+
+    def file(self, account, key=None, **how):
+        actor = replace(self.citizen, **how)
+        filing = prepare_filing(SHIPPED, actor, Application(ITEM, FORM, key))
+        return self.run(actor, submit_case, filing, account=account)["number"]
+
+    def filed_by(self, number):
+        return self.run(CLERK, get_case, number)["filed_by"]
+
+    def approve(self, number, **details):
+        return self.run(OFFICER, decide_at_once, number, "accept_and_approve", details=details, versions=ANY_VERSION)
+
+    def confirmations(self, number):
+        entries = self.run(OFFICER, get_history, number)["items"]
+        return [entry["event"] for entry in entries if "unverified" in entry.get("details", {})]
+
+    def correct(self, number, actor, account, **answers):
+        self.run(OFFICER, act_on_case, number, "request_correction", note="Check it", versions=ANY_VERSION)
+        self.run(actor, act_on_case, number, "correct", form=FORM | answers, account=account, versions=ANY_VERSION)
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+def agent(verification):
+    return {"agent": {"name": "王小海", "verification": verification}}
+
+
+@pytest.mark.parametrize(
+    ("account", "how", "route", "identity", "name", "refusal"),
+    [
+        (VERIFIED, {}, "self", "verified", "same", None),
+        (VERIFIED | {"name": "王大海"}, {}, "self", "verified", "differs", None),
+        (UNVERIFIED, {}, "self", "unverified", "not-compared", VERIFIED_IDENTITY),
+        (UNVERIFIED | {"name": FORM["full_name"]}, {}, "self", "unverified", "not-compared", VERIFIED_IDENTITY),
+        (VERIFIED | agent(BY_REGISTRY), AS_AGENT, "agent", "verified", "same", None),
+        (VERIFIED | agent(None), AS_AGENT, "agent", "unverified", "same", VERIFIED_IDENTITY),
+        (UNVERIFIED | agent(BY_REGISTRY), AS_AGENT, "agent", "unverified", "not-compared", VERIFIED_APPLICANT),
+        (VERIFIED, AT_COUNTER | {"checks": ("id-number",)}, "counter", "verified", "same", None),
+        (UNVERIFIED, AT_COUNTER | {"checks": ("code",)}, "counter", "unverified", "not-compared", VERIFIED_IDENTITY),
+        (ABSENT, AT_COUNTER | {"acr": 2}, "written-authority", "unverified", "not-compared", VERIFIED_APPLICANT),
+        (None, {}, None, "not-recorded", "not-compared", VERIFIED_IDENTITY),
+    ],
+)
+def test_each_way_to_file_is_recorded_and_meets_the_demand_or_not(office, account, how, route, identity, name, refusal):
+    filed_by = office.filed_by(office.file(account, **how))
+    assert (filed_by["route"], filed_by["identity"], filed_by["comparisons"]["full_name"]) == (route, identity, name)
+    office.city_choice = "required"
+    if refusal is None:
+        assert office.file(account, **how)
+        return
+    with pytest.raises(NotPermitted, match=refusal):
+        office.file(account, **how)
+
+
+def test_a_repeated_filing_gets_its_case_although_the_city_has_changed_its_choice(office):
+    number = office.file(UNVERIFIED, "key-of-the-client")
+    office.city_choice = "required"
+    assert office.file(UNVERIFIED, "key-of-the-client") == number
+
+
+def test_the_record_is_encrypted_and_only_for_staff(office):
+    number = office.file(UNVERIFIED)
+    assert office.filed_by(number)["person"] == {"name": "周小梅", "verification": None}
+    assert "filed_by" not in office.run(office.citizen, get_case, number)
+    with office.database.transaction() as session:
+        stored = session.execute(text("SELECT content FROM case_filers WHERE number = :n"), {"n": number}).scalar_one()
+    assert "周小梅".encode() not in bytes(stored)
+
+
+def test_an_approval_for_an_unverified_applicant_waits_for_a_confirmation(office):
+    number = office.file(UNVERIFIED)
+    with pytest.raises(InvalidInput, match="/unverified"):
+        office.approve(number, unverified="ask")
+    assert office.run(OFFICER, get_case, number)["status"] == "submitted"
+    assert office.approve(number, unverified="confirmed")["decision"] == "approved"
+    assert office.confirmations(number) == ["case.approved"]
+
+
+@pytest.mark.parametrize(
+    ("account", "details"),
+    [(UNVERIFIED, {}), (VERIFIED, {"unverified": "ask"}), (VERIFIED, {"unverified": "confirmed"})],
+)
+def test_other_approvals_have_no_confirmation(office, account, details):
+    number = office.file(account)
+    assert office.approve(number, **details)["decision"] == "approved"
+    assert office.confirmations(number) == []
+
+
+def test_a_correction_records_a_later_verification(office):
+    number = office.file(UNVERIFIED)
+    office.correct(number, office.citizen, VERIFIED)
+    filed_by = office.filed_by(number)
+    assert (filed_by["identity"], filed_by["comparisons"]["id_number"]) == ("verified", "same")
+
+
+def test_an_answer_that_changes_without_an_account_is_no_longer_the_same(office):
+    number = office.file(VERIFIED)
+    office.correct(number, office.citizen, None, full_name="王芳")
+    comparisons = office.filed_by(number)["comparisons"]
+    assert (comparisons["full_name"], comparisons["id_number"]) == ("not-compared", "same")
+
+
+def test_the_parts_of_a_joint_case_share_its_record_and_its_demand(office):
+    application = Application("birth", SHIPPED.get("birth").description["example"])
+    filing = joint_checks.prepare(SHIPPED, office.citizen, application)
+    office.city_choice = "required"
+    with pytest.raises(NotPermitted, match=VERIFIED_IDENTITY):
+        office.run(office.citizen, submit_joint_case, filing, account=UNVERIFIED)
+    office.city_choice = "optional"
+    parts = office.run(office.citizen, submit_joint_case, filing, account=UNVERIFIED)["parts"]
+    assert {office.filed_by(part["number"])["identity"] for part in parts if part["number"]} == {"unverified"}
+
+
+@pytest.mark.parametrize(
+    ("code", "exceptions", "city_choice", "expected"),
+    [
+        (ITEM, {ITEM: "optional"}, "required", False),
+        (ITEM, {ITEM: "required"}, "optional", True),
+        ("birth", {"birth-registration": "required"}, None, True),
+        ("birth", {"birth": "optional"}, "required", True),
+    ],
+)
+def test_an_item_makes_an_exception_that_no_bundle_bypasses(code, exceptions, city_choice, expected):
+    items = {item.code: item for item in SHIPPED.all()}
+    for excepted, choice in exceptions.items():
+        items[excepted] = ServiceItem({**items[excepted].description, "verified_identity": choice})
+    assert is_required(Catalogue(items.values()), code, city_choice) is expected
+
+
+def test_a_name_that_nobody_has_verified_waives_no_id_card():
+    assert is_about_account(SHIPPED.get(ITEM), {"full_name": FORM["full_name"]}, VERIFIED)
+    assert not is_about_account(SHIPPED.get(ITEM), {"full_name": "周小梅"}, UNVERIFIED)
