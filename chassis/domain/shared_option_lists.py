@@ -7,16 +7,19 @@ process follows. One that has the code of a shipped list replaces it.
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections.abc import Mapping
 from functools import cache, cached_property
 
 from chassis.domain.builtin_option_lists import SHIPPED
+from chassis.domain.option_list_aliases import ALIASES, Aliases
 from onehall.contracts.city import ListEntry
 
 
 class ChoiceList:
-    def __init__(self, entries: list[ListEntry]) -> None:
+    def __init__(self, entries: list[ListEntry], aliases: Aliases | None = None) -> None:
+        self._aliases = aliases
         self.with_closed = entries
         self.entries = [each for each in entries if not each.get("closed")]
         self._names = {each["name"]["zh-Hans"]: each["name"] for each in entries}
@@ -37,11 +40,13 @@ class ChoiceList:
         return [(name["zh-Hans"], name[language]) for name in names]
 
     def find(self, typed: str) -> str | None:
-        """Return the answer that a text means: by a label in any language, a code, or a part that only it has."""
+        """Return the one answer that has this whole name, code or alias. A part of a name is never enough: 开县, which
+        no longer exists, is a part of 封开县."""
         if typed in self:
             return typed
         key = search_key(typed)
-        found = [answer for answer, keys in self._keys.items() if key in keys] or self.search(typed)
+        found = [answer for answer, keys in self._keys.items() if key in keys]
+        found = found or self._by_spelling.get(_without_punctuation(typed), [])
         return found[0] if len(found) == 1 else None
 
     def search(self, typed: str) -> list[str]:
@@ -50,7 +55,7 @@ class ChoiceList:
 
     def similar(self, typed: str) -> list[str]:
         """Return what `search` finds, or else the answers that have the typed characters in order, as in 成都武侯."""
-        key = search_key(typed)
+        key = _without_punctuation(typed)
         return self.search(typed) or [
             answer for answer, keys in self._keys.items() if key and any(_is_subsequence(key, each) for each in keys)
         ]
@@ -61,6 +66,23 @@ class ChoiceList:
             each["name"]["zh-Hans"]: {search_key(text) for text in (*each["name"].values(), each.get("code")) if text}
             for each in self.entries
         }
+
+    @cached_property
+    def _by_spelling(self) -> dict[str, list[str]]:
+        answers: dict[str, list[str]] = {}
+        for entry in self.entries:
+            answer = entry["name"]["zh-Hans"]
+            aliases = self._aliases(entry) if self._aliases else ()
+            for key in set(map(_without_punctuation, {*self._keys[answer], *aliases})) - {""}:
+                answers.setdefault(key, []).append(answer)
+        return answers
+
+
+def _without_punctuation(text: str) -> str:
+    """Accents go too. Punctuation between digits stays, because 1-1 is not 11, and so do the signs of A+ and C#."""
+    decomposed = unicodedata.normalize("NFD", search_key(text)).replace("&", "and")
+    separated = re.sub(r"[^\w+#%]+", "-", decomposed)
+    return re.sub(r"(?<!\d)-|-(?!\d)", "", separated)
 
 
 def _is_subsequence(part: str, text: str) -> bool:
@@ -78,7 +100,7 @@ _own: dict[str, ChoiceList] = {}
 def use(lists: Mapping[str, list[ListEntry]]) -> None:
     """Make these the city's own lists."""
     global _own
-    _own = {code: ChoiceList(entries) for code, entries in lists.items()}
+    _own = {code: ChoiceList(entries, ALIASES.get(code)) for code, entries in lists.items()}
 
 
 def codes() -> list[str]:
@@ -92,4 +114,4 @@ def get(code: str) -> ChoiceList:
 
 @cache
 def _shipped(code: str) -> ChoiceList:
-    return ChoiceList(SHIPPED[code]())
+    return ChoiceList(SHIPPED[code](), ALIASES.get(code))

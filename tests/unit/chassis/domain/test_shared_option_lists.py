@@ -17,6 +17,19 @@ from chassis.domain import shared_option_lists
         ("regions", "东莞", "广东省东莞市"),
         ("regions", "济源", "河南省济源市"),
         ("regions", "朝阳区", None),
+        ("regions", "开县", None),
+        ("regions", "广安", None),
+        ("regions", "和县", "安徽省马鞍山市和县"),
+        ("regions", "長春市朝陽區", "吉林省长春市朝阳区"),
+        ("regions", "四川省 / 成都市，武侯区。", "四川省成都市武侯区"),
+        ("countries", "U.K.", "英国"),
+        ("countries", "us", "美国"),
+        ("countries", "Cote d'Ivoire", "科特迪瓦"),
+        ("countries", "Trinidad and Tobago", "特立尼达和多巴哥"),
+        ("countries", "America", None),
+        ("countries", "n/a", None),
+        ("banks", "工行", "中国工商银行"),
+        ("banks", "上海", None),
         ("banks", " ", None),
         ("unknown", "汉族", None),
     ],
@@ -30,3 +43,14 @@ def test_a_closed_entry_is_offered_only_to_whoever_has_chosen_it():
     assert (schools.options("en"), schools.search("一")) == ([], [])
     assert schools.options("en", "一小") == [("一小", "First")]
     assert (schools.label("一小", "en"), schools.label("二小", "en")) == ("First", "二小")
+
+
+def test_a_part_of_a_name_only_gets_proposals():
+    regions = shared_option_lists.get("regions")
+    assert regions.find("成都-武侯") is None
+    assert regions.similar("成都-武侯") == ["四川省成都市武侯区"]
+
+
+def test_punctuation_between_digits_counts():
+    buildings = shared_option_lists.ChoiceList([{"name": {"zh-Hans": "11栋"}}, {"name": {"zh-Hans": "1-2栋"}}])
+    assert [buildings.find(typed) for typed in ("1-1栋", "1—2栋")] == [None, "1-2栋"]
