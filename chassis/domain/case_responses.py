@@ -376,10 +376,19 @@ class SavedDraft(DraftSummary):
     changed: dict[str, Any]
 
 
+class EarlierAnswer(TypedDict):
+    """An answer that a newer form has not taken over. `field` is the schema of the question to which it was given."""
+
+    key: str
+    field: dict[str, Any]
+    value: Any
+
+
 class DraftFile(TypedDict):
     """Everything that the pages of a filing show: the response of `get_draft`."""
 
     draft: DraftView
+    earlier_answers: NotRequired[list[EarlierAnswer]]
     item: dict[str, Any]
     documents: DocumentsView
     faults: list[Fault]

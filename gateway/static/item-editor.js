@@ -18,7 +18,8 @@
     status.textContent = text;
     status.classList.toggle("oh-editor-notice", text === offline);
   };
-  const keyOf = (node) => `${node.nodeName} ${node.id || ""} ${node.type === "checkbox" ? node.value : ""}`;
+  const isTicked = (node) => node.type === "checkbox" || node.type === "radio";
+  const keyOf = (node) => `${node.nodeName} ${node.id || ""} ${isTicked(node) ? node.value : ""}`;
 
   const merge = (old, fresh, pressed) => {
     if (old.nodeType !== Node.ELEMENT_NODE) {
@@ -45,7 +46,7 @@
       if (node !== source) merge(node, source, pressed);
       previous = node;
     }
-    if (old.type === "checkbox") old.checked = checked;
+    if (isTicked(old)) old.checked = checked;
     else if (old.matches("input, textarea, select") && old.value !== value) old.value = value;
   };
 
@@ -173,7 +174,7 @@
   // after a reload or a sign-in, the form may have been filled in with what was not saved
   const isRestored = (each) => {
     if (each.options) return !each.selectedOptions[0]?.defaultSelected;
-    return each.type === "checkbox" ? each.checked !== each.defaultChecked : each.value !== each.defaultValue;
+    return isTicked(each) ? each.checked !== each.defaultChecked : each.value !== each.defaultValue;
   };
   for (const target of form.querySelectorAll("input:not([type=hidden]), textarea, select")) {
     if (isRestored(target) || form.elements.namedItem("_unsent")) onInput({ target });

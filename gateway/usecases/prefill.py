@@ -35,12 +35,12 @@ async def known_answers(rpc: Rpc, actor: Actor, item: str) -> KnownAnswers:
 
 
 async def begin_prefilled(
-    rpc: Rpc, actor: Actor, draft: str, item: str, form: dict[str, Any], **save: str
+    rpc: Rpc, actor: Actor, draft: str, item: str, form: dict[str, Any], **options: Any
 ) -> SavedDraft:
     """Begin a draft with everything that the platform knows about the person, and return the draft. If `form` has
-    another answer for a field, that one is used. `save` may have the id of this save."""
+    another answer for a field, that one is used. `options` are further arguments of `cases.begin_draft`."""
     account = await account_of(rpc, actor)
-    return await rpc.by(actor).call(cases.begin_draft, draft, item, account, form, **save)
+    return await rpc.by(actor).call(cases.begin_draft, draft, item, account, form, **options)
 
 
 async def begin_draft(page: Page, item: str, key: str, answers: dict[str, Any] | None = None) -> str:

@@ -30,6 +30,7 @@ from services.cases.catalogue import (
 )
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.file_validation import Report, check_files
 from services.cases.catalogue.source.publishing import apply, plan_files
@@ -66,7 +67,8 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     They are checked together with all items that are already published. Every process uses them within a second.
     """
     database = cases_database()
-    report = check_files(paths, [item.description for item in cache.published(database).all()])
+    live = cache.published(database)
+    report = check_files(paths, [item.description for item in live.all()], _load_bundle_sources(live))
     if report.errors:
         refuse(report.describe(report.errors, language))
     try:
@@ -83,6 +85,8 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     _print_warnings(report, language)
     open_and_close.warn_of_missing_officers([ServiceItem(each.description) for each in plan.versions.values()])
     _warn_of_old_files(database, (each.content for each in report.files if not each.is_source))
+    for code in plan.bundles:
+        click.echo(f"{code}: the bundle follows the changed questions of its parts")
     click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
 
 
@@ -174,7 +178,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     """
     live = None if shipped else _published_if_reachable(language) if paths else cache.published(cases_database())
     published = [item.description for item in (live or yaml_loader.shipped()).all()]
-    report = check_files(paths, published)
+    report = check_files(paths, published, _load_bundle_sources(live) if live else {})
     codes, valid_parts = {code for file in report.files for code in file.items}, set[bytes]()
     others = [each for each in published if each["code"] not in codes and WITHDRAWN not in each]
     report.errors += [error for each in others for error in errors_of(as_if_open(each), valid_parts)]
@@ -184,12 +188,18 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
         report.warnings += _warnings_of_directory(report.descriptions or written)
         with cases_database().transaction() as session:
             report.errors += backward_compatibility.upgrade_errors(session, report.descriptions)
+            report.warnings += bundle_updates.list_missed_changes(session)
             report.warnings += backward_compatibility.array_warnings(session, report.descriptions, datetime.now(UTC))
     _print_warnings(report, language)
     if errors := report.describe(report.errors, language):
         print_errors(errors)
         raise click.ClickException(f"{len(errors):,} faults")
     click.echo(f"{len(codes) + len(others):,} items, no faults")
+
+
+def _load_bundle_sources(live: Catalogue) -> dict[str, dict[str, Any]]:
+    with cases_database().transaction() as session:
+        return store.load_sources(session, [item.code for item in live.all() if item.is_joint and item.is_online])
 
 
 def _published_if_reachable(language: str) -> Catalogue | None:

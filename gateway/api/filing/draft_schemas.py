@@ -71,7 +71,7 @@ class DraftSubmission(Body):
 class NewerForm(BaseModel):
     version: int
     fits: list[str]
-    left_over: list[str] = Field(description="answered fields that do not exist in the newer form")
+    left_over: list[str] = Field(description="answered fields that the newer form lacks, or asks with another meaning")
 
 
 class ListedDraft(BaseModel):
@@ -104,7 +104,7 @@ class DraftList(BaseModel):
 
 class Draft(ListedDraft):
     form: dict[str, Any]
-    left_over: dict[str, Any] = Field(description="answers to fields of an older form that do not exist in this one")
+    left_over: dict[str, Any] = Field(description="answers to an older form that do not hold in this one as a whole")
     sources: Sources
     is_lost: bool = Field(description="true if the saved answers can no longer be read, so that the form is empty")
     newer: NewerForm | None

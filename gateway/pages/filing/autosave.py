@@ -76,7 +76,8 @@ async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], post
         # begin with the typed answers, and add what is known. Typed answers take precedence
         answers = await chosen_in(page, item, posted) | changes
         typed = {name: value for name, value in answers.items() if value is not None}
-        return await begin_prefilled(page.rpc, page.actor, draft, item, typed, **save_in(posted))
+        options = save_in(posted) | await earlier_version_in(page, item, posted)
+        return await begin_prefilled(page.rpc, page.actor, draft, item, typed, **options)
     return await save_draft(page, draft, item, changes, posted)
 
 
@@ -134,8 +135,22 @@ async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
     try:
         older: dict[str, Any] = (await page.call(cases.get_draft, draft))["item"]
     except NotFound:
-        return item
+        earlier = await earlier_version_in(page, item["code"], posted)
+        return await page.items.get(item["code"], earlier.get("item_version"))
     return older
+
+
+async def earlier_version_in(page: Page, code: str, posted: FormData) -> dict[str, int]:
+    """Return the version of a posted form as an argument for `cases`, if other questions were published since. A draft
+    begins in the version whose words were answered."""
+    text = text_in(posted, "item_version")
+    if not (text.isascii() and text.isdecimal() and len(text) < 10):
+        return {}
+    published = await page.items.get(code)
+    if not 0 < int(text) < published["version"]:
+        return {}
+    answered = await page.items.get(code, int(text))
+    return {"item_version": int(text)} if answered["online"] and answered["form"] != published.get("form") else {}
 
 
 def revision_in(posted: FormData) -> int:

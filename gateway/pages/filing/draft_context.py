@@ -12,6 +12,7 @@ from starlette.datastructures import FormData
 from chassis.domain.case_responses import DraftFile, DraftView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
+from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.forms.fields import Field, shown_value
 from gateway.pages.forms.repeating_groups import REMOVE, group_of, is_row, page_of_row, with_changes
 from gateway.pages.forms.schema_form import FilledForm
@@ -90,6 +91,7 @@ class DraftContext:
         form = FilledForm.filled(self.item, answers, translate).with_errors(
             errors, document_names(self.item, translate)
         )
+        form = form.with_earlier_answers(word_earlier_answers(self.page, self.found))
         sources = self.draft.get("sources", {})
         return form.with_sources({name: source_of(self.page, source) for name, source in sources.items()})
 

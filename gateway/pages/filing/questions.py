@@ -11,7 +11,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftFile, SavedDraft
-from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
+from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
     ORIGIN,
@@ -78,7 +78,7 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
     base, group = revision_in(posted), str(posted[BEFORE_DRAFT])[:8]
     if not base:
         try:
-            begun = await _begin(page, item, draft, await chosen_in(page, item, posted))
+            begun = await _begin(page, item, draft, posted)
         except TooManyDrafts:
             return _not_begun(page, await page.items.get(item), draft, group, posted)
         draft, base = begun["id"], begun["revision"]
@@ -102,12 +102,14 @@ def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[s
     )
 
 
-async def _begin(page: Page, item: str, draft: str, chosen: dict[str, Any]) -> SavedDraft:
+async def _begin(page: Page, item: str, draft: str, posted: FormData) -> SavedDraft:
+    chosen = await chosen_in(page, item, posted)
+    version = await earlier_version_in(page, item, posted)
     try:
-        return await begin_prefilled(page.rpc, page.actor, draft, item, chosen)
+        return await begin_prefilled(page.rpc, page.actor, draft, item, chosen, **version)
     except NotFound:
         # the draft of this page was already filed, and the person has come back to the page for another application
-        return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, chosen)
+        return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, chosen, **version)
 
 
 @router.post("/{draft:code}/questions/{group:key}")

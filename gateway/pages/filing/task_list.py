@@ -12,8 +12,8 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftView
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
+from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.filing.quick_filing import is_confirmable
-from gateway.pages.forms.fields import shown_value
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.questions import Form
 
@@ -45,7 +45,7 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
         done=sum(task.state in (DONE, OPTIONAL) for task in opened.tasks),
         next=opened.next,
         flash=flash,
-        left_over=_left_over(item, found, page),
+        left_over=list(word_earlier_answers(page, opened.found).values()),
         lost=_labels(item, found, found["newer"]["left_over"], page) if found["newer"] else [],
     )
 
@@ -53,11 +53,3 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
 def _labels(item: dict[str, Any], draft: DraftView, names: list[str], page: Page) -> list[str]:
     titles = {each.key: each.title for each in Form.of(item).walk(draft["form"])}
     return [page.translate.pick(titles.get(name)) or name for name in names]
-
-
-def _left_over(item: dict[str, Any], draft: DraftView, page: Page) -> list[tuple[str, str]]:
-    """Return answers that were typed into an older version of the form, and for which the present version has no field.
-    Each has a label: the title of the field with the same name if there still is one, and otherwise the name itself."""
-    left: dict[str, Any] = draft["left_over"]
-    labels = _labels(item, draft, list(left), page)
-    return [(label, shown_value(value)) for label, value in zip(labels, left.values(), strict=True)]

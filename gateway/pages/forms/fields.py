@@ -296,7 +296,6 @@ def posted_values(values: list[Any]) -> list[str]:
 
 
 def shown_value(value: Any) -> str:
-    """Return an answer as text. This is for answers whose field is no longer in the form, so that no labels for its
-    choices are known."""
+    """Return an answer as text, with the codes of its choices."""
     posted = as_posted(value)
     return ", ".join(posted) if isinstance(posted, list) else str(posted)

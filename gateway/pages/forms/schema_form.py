@@ -199,6 +199,19 @@ class FilledForm:
         words, by the name of its field."""
         return self._with_each(lambda field: replace(field, source=sources.get(field.name, "")))
 
+    def with_earlier_answers(self, earlier: Mapping[str, tuple[str, str]]) -> FilledForm:
+        """Return the form with the earlier question and answer in the hint of each field that is asked again."""
+
+        def with_hint(field: Field) -> Field:
+            # several choices keep the ticks that still hold
+            if field.name not in earlier or (field.has_answer and field.kind != "choices"):
+                return field
+            question, answer = earlier[field.name]
+            note = self.translate("draft.asked-again", question=question, answer=answer)
+            return replace(field, hint=f"{note} {field.hint}".strip())
+
+        return self._with_each(with_hint) if earlier else self
+
     def with_requested(self, names: Collection[str]) -> FilledForm:
         return self._with_each(lambda field: replace(field, is_requested=True) if field.name in names else field)
 

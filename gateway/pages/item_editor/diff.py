@@ -154,7 +154,7 @@ class _Words:
         entries = _Entries()
         for name, each in questions.items():
             entries[name] = _without(
-                each.schema, *_OF_QUESTION, *_OF_CONDITION, "maxLength" if each.choices else ""
+                each.schema, *_OF_QUESTION, *_OF_CONDITION, "x-reworded", "maxLength" if each.choices else ""
             ) | {
                 "name": each.title,
                 "default": _label(each, each.schema.get("default")),

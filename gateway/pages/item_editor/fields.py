@@ -13,7 +13,7 @@ from gateway.i18n import DEFAULT, Catalogue
 from onehall.contracts.responses.item_editing import ItemDraft, new_code
 
 Path = tuple[str | int, ...]
-Kind = Literal["text", "long", "plain", "number", "date", "flag", "select", "checks", "lines"]
+Kind = Literal["text", "long", "plain", "number", "date", "flag", "select", "radios", "checks", "lines"]
 AT_PATH: Final = object()
 
 

@@ -189,7 +189,7 @@ class BoundForm:
                 return bool(typed)
             case "lines":
                 return [each.strip() for each in typed[0].splitlines() if each.strip()]
-            case "select" | "checks":
+            case "select" | "radios" | "checks":
                 if not set(typed) <= control.options.keys():
                     raise Refused(self.editing.t("editor.press-again"))
                 values = {str(each): each for each in control.field.options}

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Sequence
-from difflib import SequenceMatcher
+from collections.abc import Collection
 from typing import Any, Final
 
-from gateway.pages.item_editor.fields import chinese, reworded
 from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"
@@ -43,7 +41,6 @@ _KINDS: Final = {
     "说明$|理由$|原因$|范围$|备注$|内容$|简历$": {"kind": "long-text"},
 }
 """The first pattern that a title matches gives its kind."""
-_MIN_SIMILARITY: Final = 0.6
 
 
 def lines_of(text: str) -> list[str]:
@@ -87,38 +84,17 @@ def question_in(line: str) -> dict[str, Any]:
         question["kind"] = "date"
     elif len(entries) > 1 or is_several or question["title"] == "性别":
         labels = entries or ([] if is_several else ["男", "女"])
-        question["choices"] = choices_from({}, [each for each in labels if each != "其他"])
+        question["choices"] = {choice_code(label): label for label in labels if label != "其他"}
         question |= {key: True for key, is_set in (("several", is_several), ("other", "其他" in labels)) if is_set}
     else:
         question |= _guess(question["title"]) | ({"hint": entries[0]} if entries else {})
     return question | ({"optional": True} if is_optional else {})
 
 
-def choices_from(previous: dict[str, Any], labels: Sequence[str]) -> dict[str, Any]:
-    """Return choices by their codes. A moved or reworded one keeps its code, which conditions and answers name."""
-    codes = {chinese(label): code for code, label in previous.items()}
-    gone = [label for label in codes if label not in labels]
-    choices = {}
-    for label in dict.fromkeys(labels):
-        similarity, nearest = max(((_similarity(each, label), each) for each in gone[:20]), default=(0, ""))
-        if label not in codes and similarity >= _MIN_SIMILARITY:
-            gone.remove(nearest)
-            codes[label] = codes[nearest]
-        code = codes.get(label) or _code_of(label, previous)
-        choices[code] = reworded(previous.get(code), label)
-    return choices
-
-
-def _code_of(label: str, taken: dict[str, Any]) -> str:
+def choice_code(label: str, taken: Collection[str] = ()) -> str:
     """The code follows from the label, so that a line which is cut and pasted between two saves gets it back."""
     code = "c" + hashlib.sha256(label.encode()).hexdigest()[:12]
     return new_code("c") if code in taken else code
-
-
-def _similarity(one: str, other: str) -> float:
-    ratio = SequenceMatcher(None, one[:100], other[:100]).ratio()
-    # a label is saved while it is being typed
-    return max(ratio, _MIN_SIMILARITY) if one.startswith(other) or other.startswith(one) else ratio
 
 
 def entries_in(text: str) -> list[str]:

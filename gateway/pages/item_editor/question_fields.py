@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.domain import shared_option_lists
 from gateway.pages.item_editor import conditions, paste_parser
+from gateway.pages.item_editor.changed_texts import QuestionTexts
 from gateway.pages.item_editor.conditions import NUMBERS, OPERATIONS, Questions, choices_of, kind_of
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 
@@ -32,7 +33,7 @@ KNOWN: Final = (
     *("registered-address", "postal-address", "postal-code", "here-since", "employer", "bank", "bank-account"),
     *("company-name", "credit-code", "company-address", "representative"),
 )
-_OF_ANY_KIND: Final = ("title", "hint", "optional", "if")
+_OF_ANY_KIND: Final = ("title", "reworded", "hint", "optional", "if")
 _INPUTS: Final[dict[str, Kind]] = {
     "other": "flag", "unit": "text", "length": "number", "letters": "flag",
     "row": "text", "min": "number", "max": "number", "decimals": "number",
@@ -46,6 +47,9 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
     yield kind_field(e, path, question, t("editor.kind"))
     yield Field((*path, "optional"), t("editor.optional"), "flag")
     yield from _fields_of_kind(e, path, question, earlier)
+    texts = QuestionTexts(e, path)
+    yield from texts.title_fields()
+    yield from texts.choice_fields()
     if path[0] != "result":
         yield from conditions.fields(e, path, earlier, t("editor.asked-when"))
     yield Field((*path, "hint"), t("editor.hint"), is_rare="hint" not in question)
@@ -122,10 +126,7 @@ def _set_choices(e: Editing, path: Path, lines: list[str]) -> None:
     if len(labels) == 1 and labels[0] not in known:
         # written on one line, as in a pasted form
         labels = paste_parser.entries_in(labels[0])
-    choices = paste_parser.choices_from(previous, labels)
-    is_reworded = any(previous.get(code, label) != label for code, label in choices.items())
-    is_list = isinstance(question["choices"], list) and not is_reworded
-    _set_rule(e, path, "choices", list(choices.values()) if is_list else choices)
+    QuestionTexts(e, path).set_labels(labels)
 
 
 def _operands(e: Editing, path: Path, earlier: Questions) -> Iterator[Field]:

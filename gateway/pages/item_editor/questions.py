@@ -8,6 +8,7 @@ from itertools import count
 from typing import Any, Final
 
 from gateway.pages.item_editor import conditions, paste_parser, question_fields, router_factory
+from gateway.pages.item_editor.changed_texts import SITUATIONS, QuestionTexts
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 from onehall.contracts.questions.company import COMPANY_ANSWERS
@@ -61,13 +62,9 @@ def question_list(e: Editing, card: str, title: str, path: Path) -> Card:
 def _leading(e: Editing) -> Iterator[Card]:
     t = e.t
     if previous := {each["code"]: each["name"] for each in e.get(("situations",), ())}:
-
-        def write(labels: list[str]) -> None:
-            choices = paste_parser.choices_from(previous, labels).items()
-            e.put(("situations",), [{"code": code, "name": name} for code, name in choices] or None)
-
-        names = Field(("situations",), t("editor.choices"), "lines", value=previous.values(), write=write)
-        yield Card("situations", t("editor.situations"), fields=[names])
+        texts = QuestionTexts(e, SITUATIONS)
+        names = Field(SITUATIONS, t("editor.choices"), "lines", value=previous.values(), write=texts.set_labels)
+        yield Card("situations", t("editor.situations"), fields=[names, *texts.choice_fields()])
     if e.get(("applicant",)) is not False:
         facts = {each: t(f"editor.known-{each.replace('_', '-').replace('email', 'mail')}") for each in _FACTS}
         more = Field(("applicant",), t("editor.applicant-more"), "checks", options=facts)

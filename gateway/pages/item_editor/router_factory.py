@@ -23,7 +23,7 @@ Cards = Callable[[Editing], Sequence[Card]]
 
 KEYS_OF_TABS: Final = {
     "parts": "parts proposed",
-    "questions": "asks applicant situations rules form layout example",
+    "questions": "asks applicant situations situations_reworded rules form layout example",
     "documents": "documents papers",
     "procedure": "steps usual_steps promised_days statutory_days day_unit fee result",
 }

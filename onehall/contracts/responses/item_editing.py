@@ -49,6 +49,8 @@ class ItemDraft(TypedDict):
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
     bundle: NotRequired[Bundle]
+    published: NotRequired[Source]
+    """The `asks` and `situations` that people may have answered."""
 
 
 class NewItemChoices(TypedDict):

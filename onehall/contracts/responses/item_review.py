@@ -32,6 +32,22 @@ class Impact(TypedDict):
     outcomes: dict[str, int]
 
 
+class ChangedQuestion(TypedDict):
+    """`keys` is the question's path in the source, and is empty if no page edits it."""
+
+    title: dict[str, str]
+    keys: list[str]
+
+
+class ChangedAnswers(TypedDict):
+    """What becomes of answers. `reworded` has the old and the new text of each new declaration, and `bundles` the names
+    of all open bundles that the item is a part of."""
+
+    asked_again: list[ChangedQuestion]
+    reworded: list[list[str]]
+    bundles: list[dict[str, str]]
+
+
 class ItemReview(TypedDict):
     """`items` has what publishing would change, and `meanwhile` what was published otherwise since the draft began.
     `ended` says how the last review of this draft ended: `returned` with a `reason`, or `failed`. `companions` names
@@ -47,6 +63,7 @@ class ItemReview(TypedDict):
     guide: ChangedGuide | None
     names: Names
     impact: Impact | None
+    answers: ChangedAnswers
     publish_on: str
     ended: str
     reason: str

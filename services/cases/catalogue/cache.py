@@ -18,6 +18,7 @@ from services.cases.catalogue.blank_forms import load_blank_forms
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.interning import InternPool
+from services.cases.catalogue.question_meaning import list_changed
 
 POLL_SECONDS = 15.0
 """Seconds between two checks for a newer catalogue.
@@ -149,9 +150,18 @@ class Versions:
         return self._cache[code, version]
 
     def find_open(self, session: Session, catalogue: Catalogue, code: str, version: int) -> ServiceItem | None:
-        """Return the item in this version if its form can still be filed: it is the published one, or differs from it
-        in its words alone. A version that is newer than this process's catalogue is accepted too, because other
-        replicas already know it."""
+        """Return the item in this version if a draft can still be filed: its rules and the meaning of its questions are
+        those of the published one."""
+        begun = self.find_with_same_rules(session, catalogue, code, version)
+        if begun is None or begun.version >= catalogue.get(code).version:
+            return begun
+        return None if list_changed(begun.form.questions, catalogue.get(code).form.questions) else begun
+
+    def find_with_same_rules(
+        self, session: Session, catalogue: Catalogue, code: str, version: int
+    ) -> ServiceItem | None:
+        """Return the item in this version if it is the published one, or differs from it in its words alone. A version
+        that is newer than this process's catalogue is accepted too, because other replicas already know it."""
         published = catalogue.get(code) if code in catalogue else None
         if published is None or not 0 < version < _MAX_VERSIONS:
             return None

@@ -580,6 +580,8 @@ $defs:
       x-title: {$ref: "#/$defs/languages"}
       x-hint: {$ref: "#/$defs/languages"}
       x-labels: {type: object, additionalProperties: {$ref: "#/$defs/languages"}}
+      # earlier titles and labels in Chinese, each with the one that has replaced it with the same meaning
+      x-reworded: {type: object, maxProperties: 500, propertyNames: {type: string}, additionalProperties: {type: string, minLength: 1}}
       x-not-after: {type: array, minItems: 1, items: {type: string}}
       # other fields that have another answer: the applicant is no contact for an emergency
       x-unlike: {type: array, minItems: 1, maxItems: 5, uniqueItems: true, items: {type: string}}

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from onehall.contracts.questions.decimals import unit_of
 from onehall.contracts.questions.question import DECIMALS
+from services.cases.catalogue.question_meaning import REWORDED
 
 _LANGUAGES: Final = frozenset({"zh-Hans", "zh-Hant", "en"})
 
@@ -59,7 +60,7 @@ def without_words(content: Any) -> Any:
             return None
         # 5 in a draft must not turn from 元 into 万元
         unit = {"x-unit": unit_of(content)} if content.get("x-kind") in DECIMALS else {}
-        return {name: without_words(inner) for name, inner in content.items()} | unit
+        return {name: without_words(inner) for name, inner in content.items() if name != REWORDED} | unit
     return [without_words(inner) for inner in content] if isinstance(content, list) else content
 
 

@@ -54,6 +54,24 @@ _LAST_OPEN = text(
     "SELECT content, origin FROM item_versions WHERE code = :code AND content -> 'withdrawn' IS NULL"
     " ORDER BY version DESC LIMIT 1"
 )
+_OPEN_BUNDLES = text(
+    "SELECT content FROM published_items JOIN item_versions USING (code, version)"
+    " WHERE CASE WHEN origin <> 'import' THEN content ? 'parts' AND content -> 'online' = 'true' END"
+)
+_AS_LAST_OFFERED = text(
+    """
+    WITH bundle AS (
+        SELECT content, published_at FROM item_versions WHERE code = :code AND content ? 'parts'
+        -- one that was never open counts from its first version
+        ORDER BY CASE WHEN content -> 'online' = 'true' THEN -version END, version LIMIT 1
+    )
+    SELECT content FROM bundle
+    UNION ALL SELECT part.content FROM bundle, jsonb_array_elements(bundle.content -> 'parts') AS entry, LATERAL (
+        SELECT content FROM item_versions
+        WHERE code = entry ->> 'item' AND published_at <= bundle.published_at ORDER BY version DESC LIMIT 1
+    ) AS part
+    """
+)
 _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
@@ -189,6 +207,16 @@ def load_last_open(session: Session, code: str) -> tuple[dict[str, Any], str]:
     """Return the content and the origin of an item's last version before it was withdrawn."""
     content, origin = session.execute(_LAST_OPEN, {"code": code}).one()
     return _loaded(content), origin
+
+
+def load_open_bundles(session: Session) -> dict[str, dict[str, Any]]:
+    return {content["code"]: _loaded(content) for content in session.execute(_OPEN_BUNDLES).scalars()}
+
+
+def load_as_last_offered(session: Session, bundle: str) -> dict[str, dict[str, Any]]:
+    """Return the last open version of a bundle, and its parts as they were when that was published, by their codes."""
+    contents = session.execute(_AS_LAST_OFFERED, {"code": bundle}).scalars()
+    return {content["code"]: _loaded(content) for content in contents}
 
 
 def add_versions(session: Session, versions: Sequence[NewVersion], at: datetime) -> None:

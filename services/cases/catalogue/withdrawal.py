@@ -16,6 +16,7 @@ from chassis.db.database import Session
 from services.cases.catalogue import cache, publishing, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.validation.item_rules import as_if_open
 
 
@@ -36,7 +37,7 @@ def withdraw(
         for item in items
         if not item.is_withdrawn or (successor and item.description[WITHDRAWN] != mark)
     ]
-    _save(session, [(after.description, publishing.FILE) for _, after in changed], at)
+    _save(session, _with_sources(session, [(after.description, publishing.FILE) for _, after in changed]), at)
     return changed
 
 
@@ -59,10 +60,12 @@ def restore(session: Session, codes: Collection[str], at: datetime, cached: Cata
     ]
     if errors:
         raise BrokenCatalogue(errors)
+    versions = _with_sources(session, list(restored.values()))
+    versions |= bundle_updates.plan_updates(session, versions)
     if restored:
         others = [item.description for item in catalogue.all() if item.code not in restored]
-        publishing.require_valid([as_if_open(description) for description, _ in restored.values()], others)
-    _save(session, list(restored.values()), at)
+        publishing.require_valid([as_if_open(version.description) for version in versions.values()], others)
+    _save(session, versions, at)
     return list(restored)
 
 
@@ -95,12 +98,15 @@ def _errors_of(catalogue: Catalogue, codes: Collection[str], successor: str | No
                 yield ItemError(part.item, "", reason)
 
 
-def _save(session: Session, versions: list[tuple[dict[str, Any], str]], at: datetime) -> None:
+def _with_sources(session: Session, versions: list[tuple[dict[str, Any], str]]) -> dict[str, store.NewVersion]:
+    sources = store.load_sources(session, (item["code"] for item, _ in versions))
+    return {
+        item["code"]: store.NewVersion(item, publishing.digest(item), origin, sources.get(item["code"]))
+        for item, origin in versions
+    }
+
+
+def _save(session: Session, versions: dict[str, store.NewVersion], at: datetime) -> None:
     if versions:
-        sources = store.load_sources(session, (each["code"] for each, _ in versions))
-        new = [
-            store.NewVersion(each, publishing.digest(each), origin, sources.get(each["code"]))
-            for each, origin in versions
-        ]
-        store.add_versions(session, new, at)
+        store.add_versions(session, list(versions.values()), at)
         store.increment_revision(session)

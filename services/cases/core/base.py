@@ -17,7 +17,7 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.city import City
 from onehall.contracts.identity_documents import ID_NUMBER
 from onehall.contracts.identity_verification import Requirement
-from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.catalogue.cache import VERSIONS, LiveCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cache import LiveCity
 from services.cases.city.cross_region.city_directory import Places
@@ -64,7 +64,11 @@ class CasesBase(RegionalService):
         if version is None or code not in self.catalogue or self.catalogue.get(code).version == version:
             return None
         with self.transaction() as tx:
-            return tx.open_item(code, version)
+            if tx.catalogue.get(code).is_joint:
+                # parts are filed under their published versions
+                return tx.open_item(code, version)
+            # staff read the words of the version that the client names, so no changed text has to stop it
+            return VERSIONS.find_with_same_rules(tx.session, tx.catalogue, code, version)
 
     @contextmanager
     def transaction(

@@ -86,6 +86,8 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "own_regions": None if own == list_regions(draft.source) else own,
         "problems": problems_of(draft.source) if check else [],
     }
+    if draft.base:
+        shown["published"] = {key: draft.base[key] for key in ("asks", "situations") if key in draft.base}
     if "parts" in draft.source:
         shown["bundle"] = bundle_view(tx, draft.source)
     return shown

@@ -29,7 +29,17 @@ from services.cases.catalogue.validation.item_rules import item_schema
 Source = dict[str, Any]
 Description = dict[str, Any]
 
-ONLY_IN_SOURCES: Final = ("applicant", "asks", "rules", "regions", "translations", "usual_steps", "lifted", "proposed")
+ONLY_IN_SOURCES: Final = (
+    "applicant",
+    "asks",
+    "rules",
+    "regions",
+    "translations",
+    "usual_steps",
+    "lifted",
+    "proposed",
+    "situations_reworded",
+)
 _ONLY_ONLINE: Final = ("form", "layout", "example", "parts")
 _LEVELS: Final = ((10, "provincial"), (8, "municipal"), (6, "county"), (3, "township"))
 """The number of zeros at the end of a region's twelve digits, and its level."""

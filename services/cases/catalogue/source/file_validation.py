@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
 from functools import cache, reduce
 from operator import getitem
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any, Final
 
 from chassis.util import yaml_files
@@ -22,7 +23,8 @@ from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN
-from services.cases.catalogue.source import compiler, file_reader, joint_proposal
+from services.cases.catalogue.joint_form.changed_parts import find_changes
+from services.cases.catalogue.source import bundle_updates, compiler, file_reader, joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.source.merge_patch import merge_patch
@@ -72,8 +74,11 @@ class Report:
         return [lines[key] for key in sorted(lines)]
 
 
-def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Report:
-    """Check files by themselves, with each other, and with the published items."""
+def check_files(
+    paths: Iterable[Path], published: Sequence[Description], bundle_sources: Mapping[str, Source] = MappingProxyType({})
+) -> Report:
+    """Check files by themselves, with each other, and with the published items. Published bundles with a source are
+    checked as they will be once they have followed their parts (`bundle_updates`)."""
     report = Report()
     for path in dict.fromkeys(paths):
         try:
@@ -81,9 +86,33 @@ def check_files(paths: Iterable[Path], published: Sequence[Description]) -> Repo
         except BrokenCatalogue as broken:
             report.errors += broken.errors
     errors = list(complete_joint_items(report.files, published))
+    if bundle_sources:
+        published = _with_updated_bundles(report.files, published, bundle_sources)
     check_together(report, published)
     report.errors += errors
     return report
+
+
+def _with_updated_bundles(
+    read: list[ItemFile], published: Sequence[Description], sources: Mapping[str, Source]
+) -> list[Description]:
+    before = {item["code"]: item for item in published}
+    after = _compile_parts(read, published)
+    changes = find_changes(before, after)
+    updated = {
+        code: compiler.compile_item(joint_proposal.complete(source, after, changes), code, online=True)
+        for code, source in sources.items()
+        if bundle_updates.list_reasons_to_follow(before[code], before[code], after, changes)
+    }
+    return list((before | updated).values())
+
+
+def _compile_parts(read: list[ItemFile], published: Sequence[Description]) -> dict[str, Description]:
+    """Return the published items and those of the files, without the ones that have errors."""
+    others = Report([replace(file, items={}) for file in read if "parts" not in file.content])
+    check_each(others)
+    broken = {error.item for error in others.errors}
+    return {item["code"]: item for item in (*published, *others.descriptions) if item["code"] not in broken}
 
 
 def complete_joint_items(read: list[ItemFile], published: Sequence[Description]) -> Iterator[ItemError]:
@@ -91,10 +120,7 @@ def complete_joint_items(read: list[ItemFile], published: Sequence[Description])
     joint = [file for file in read if file.is_source and "parts" in file.content and can_compile(file.content)]
     if not joint:
         return
-    others = Report([replace(file, items={}) for file in read if "parts" not in file.content])
-    check_each(others)
-    broken = {error.item for error in others.errors}
-    items = {each["code"]: each for each in (*published, *others.descriptions) if each["code"] not in broken}
+    items = _compile_parts(read, published)
     for file in joint:
         written, file.content = file.content, joint_proposal.complete(file.content, items)
         yield from joint_proposal.errors_of_choices(written, file.content)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
@@ -22,18 +22,21 @@ from services.cases.catalogue.joint_form.renaming import (
     renamed_field,
     renamed_rule,
 )
+from services.cases.catalogue.question_meaning import has_new_meaning
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
 from services.cases.catalogue.source.translations import in_all_languages, with_note
 from services.cases.catalogue.validation.error_messages import item_error
 
 Items = Mapping[str, Description]
+Changed = Collection[tuple[str, str]]
+"""The questions that have a new meaning, each as the code of its part and its name there."""
 
 _CHOICE: Final = in_all_languages({"zh-Hans": "您还要办哪些", "en": "What else you apply for"})
 _CHOICE_NAME: Final = re.compile("with_[0-9a-f]{6}")
 _AS_WELL: Final = {"zh-Hans": "同时办理：{}", "zh-Hant": "同時辦理：{}", "en": "Apply for this as well: {}"}
 
 
-def complete(source: Source, items: Items) -> Source:
+def complete(source: Source, items: Items, changed: Changed = ()) -> Source:
     """Return a well-formed source with the proposal for each of its regions. `items` has the parts by their codes."""
     completed = {key: value for key, value in source.items() if key != "proposed"}
     for code, own in split_by_region(source).items():
@@ -41,7 +44,8 @@ def complete(source: Source, items: Items) -> Source:
             continue
         region = str(own["region"])
         written = compile_item(completed, code, online=True) if "asks" in own or "form" in own else {}
-        parts, proposed = _Proposal(written, own["parts"], items, source.get("proposed", {}).get(region, {})).make()
+        before = source.get("proposed", {}).get(region, {})
+        parts, proposed = _Proposal(written, own["parts"], items, before, changed).make()
         if "parts" in (overrides := source.get("regions", {}).get(region) or {}):
             completed["regions"] = completed["regions"] | {region: overrides | {"parts": parts}}
         else:
@@ -116,8 +120,14 @@ def is_required(question: Question) -> bool:
 
 class _Proposal:
     def __init__(
-        self, written: Description, entries: list[dict[str, Any]], items: Items, before: Mapping[str, Any]
+        self,
+        written: Description,
+        entries: list[dict[str, Any]],
+        items: Items,
+        before: Mapping[str, Any],
+        changed: Changed,
     ) -> None:
+        self._changed = changed
         self._before = before
         # begun forms have answers under these names
         self._reserved = set(before.get("properties", ()))
@@ -222,13 +232,33 @@ class _Proposal:
             fits = (
                 chosen in self._own or chosen not in self._users or matching.can_share(self._schema_of(chosen), schema)
             )
-            return str(chosen) if fits else self._free_name(part, name)
+            return str(chosen) if fits and not self._has_diverged(part, name, chosen) else self._free_name(part, name)
         facts = matching.facts_of(part.item, name)
         for joint, item, other in self._candidates(part):
             known = self._schema_of(joint) or item["form"]["properties"][other]
             if facts & matching.facts_of(item, other) and matching.can_share(known, schema):
                 return joint
         return self._free_name(part, name)
+
+    def _has_diverged(self, part: _Part, name: str, joint: str) -> bool:
+        """Return whether a shared question no longer serves this part, because one of the parts has changed its own."""
+        question = part.questions[name]
+        is_changed = (part.item["code"], name) in self._changed
+        if joint in self._own:
+            users = [
+                (entry["item"], own)
+                for entry in self._entries
+                for own, to in entry.get("fields", {}).items()
+                if to == joint
+            ]
+            is_needed_as_it_is = any(user not in self._changed for user in users)
+            return is_changed and is_needed_as_it_is and has_new_meaning(self._own[joint], question)
+        if joint not in self._users:
+            return False
+        first, first_name = self._users[joint][0]
+        if (first.item["code"], first_name) in self._changed and not is_changed:
+            return True
+        return is_changed and has_new_meaning(first.questions[first_name], question)
 
     def _candidates(self, part: _Part) -> Iterator[tuple[str, Description, str]]:
         """Yield the joint questions that answer nothing of this part yet, each with a question that it stands for."""

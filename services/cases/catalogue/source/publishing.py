@@ -15,6 +15,7 @@ from chassis.db.database import Database, Session
 from services.cases.catalogue import backward_compatibility, change_events, imported_guide_store, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
+from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.store import NewVersion, PublishedVersion
@@ -48,9 +49,15 @@ class Plan:
     max_bulletins: int | None = None
     outcomes: dict[str, Outcome] = field(default_factory=dict)
     guides: Mapping[str, Source] = field(default_factory=dict)
+    bundles: dict[str, NewVersion] = field(default_factory=dict)
+    """The bundles that follow a changed part."""
 
     @property
     def versions(self) -> dict[str, NewVersion]:
+        return self.requested | self.bundles
+
+    @property
+    def requested(self) -> dict[str, NewVersion]:
         return {code: each for code, each in self.outcomes.items() if isinstance(each, NewVersion)}
 
     @property
@@ -63,7 +70,7 @@ class Plan:
 
     @property
     def unchanged(self) -> list[str]:
-        return [code for code, each in self.outcomes.items() if each is None]
+        return [code for code, each in self.outcomes.items() if each is None and code not in self.bundles]
 
     @property
     def skipped(self) -> dict[str, str]:
@@ -185,7 +192,7 @@ def _make_plan(
     if errors := plan.add(codes, sources, progress):
         raise BrokenCatalogue(errors)
     with database.transaction() as session:
-        _require_valid_together(session, plan)
+        _complete_and_validate(session, plan)
     return plan
 
 
@@ -199,7 +206,7 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
         plan.current = current
         if errors := plan.add(stale, store.load_sources(session, stale)):
             raise BrokenCatalogue(errors)
-        _require_valid_together(session, plan)
+        _complete_and_validate(session, plan)
     edited = (code for code, reason in plan.skipped.items() if reason == EDITED)
     imported_guide_store.save(session, {code: plan.guides[code] for code in edited})
     if versions := plan.versions:
@@ -232,7 +239,8 @@ def _is_same(source: Source, stored: Source | None) -> bool:
     return stored is not None and comparable(source) == comparable(stored)
 
 
-def _require_valid_together(session: Session, plan: Plan) -> None:
+def _complete_and_validate(session: Session, plan: Plan) -> None:
+    plan.bundles = bundle_updates.plan_updates(session, plan.requested)
     if not (versions := plan.versions):
         return
     new = [each.description for each in versions.values()]

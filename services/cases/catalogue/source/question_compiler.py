@@ -14,6 +14,7 @@ from chassis.util import yaml_files
 from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
 from onehall.contracts.questions.company import company_answers
 from onehall.contracts.questions.question import DECIMALS
+from services.cases.catalogue.question_meaning import REWORDED
 from services.cases.catalogue.result_fields import NUMBER
 from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_note
@@ -21,6 +22,7 @@ from services.cases.catalogue.source.translations import in_all_languages, trans
 KEYWORDS: Final = {
     "title": "x-title",
     "hint": "x-hint",
+    "reworded": REWORDED,
     "known": "x-known",
     "unlike": "x-unlike",
     "not_after": "x-not-after",
@@ -46,6 +48,8 @@ def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
     if "situations" in source:
         choices = {each["code"]: each["name"] for each in source["situations"]}
         question = {"title": conditional_documents.TITLE, "choices": choices}
+        if "situations_reworded" in source:
+            question["reworded"] = source["situations_reworded"]
         sections.insert(0, (defaults()["texts"]["situation"], {conditional_documents.QUESTION: question}))
     questions = {name: each for _, asks in sections for name, each in asks.items()}
     form, example = _object_and_example(questions)
@@ -161,6 +165,10 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
         field["x-title"] = with_note(question["title"], question["unit"])
     field = {key: value for key, value in (field | question.get("schema", {})).items() if value is not None}
     field["x-title"] = in_all_languages(field["x-title"])
+    if REWORDED in field:
+        # a source may be written in traditional characters
+        pairs = field[REWORDED].items()
+        field[REWORDED] = {in_all_languages(old)["zh-Hans"]: in_all_languages(new)["zh-Hans"] for old, new in pairs}
     example = question.get("example", field["enum"][0] if field.get("enum") else example)
     if kind in DECIMALS and (number := decimals.number_of(_as_text(example))) is not None:
         example = decimals.canonical(number, field)

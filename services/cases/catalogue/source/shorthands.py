@@ -46,6 +46,8 @@ def _fields_of(name: str, question: dict[str, Any]) -> Questions:
         labels = labels_of(question["choices"])
         labels.setdefault(value, in_all_languages(_OTHER))
         text = {"title": with_note(question["title"], labels[value]), "if": {name: value}}
+        if "reworded" in question:
+            text["reworded"] = question["reworded"]
         return {name: question | {"choices": labels}, f"{name}_other": text}
     return {name: question}
 

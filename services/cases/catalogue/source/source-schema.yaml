@@ -39,6 +39,7 @@ properties:
   questions: {type: [object, array], maxProperties: 50, additionalProperties: {$ref: "#/$defs/languages"}}
   applicant: {type: [array, boolean], not: {const: true}, uniqueItems: true}
   translations: {type: object, maxProperties: 200, additionalProperties: {$ref: "#/$defs/languages", type: object}}
+  situations_reworded: {type: object, maxProperties: 500, additionalProperties: {type: string, minLength: 1}}
   usual_steps:
     type: object
     propertyNames: {enum: [apply, accept, correct, issue, refuse]}

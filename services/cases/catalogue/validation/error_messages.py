@@ -345,6 +345,25 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "{field} 的 {rule} 比 {part} 的 {other} 寬鬆",
         "{field} accepts answers that {part} refuses in {other}: {rule}",
     ),
+    "part-question-changed": (
+        (
+            "{part} 的问题“{title}”意思变了，这里却还是原来的问法。请同时修改“一件事”，"
+            "或者在该问题上注明只是改了说法（reworded）"
+        ),
+        (
+            "{part} 的問題「{title}」意思變了，這裡卻還是原來的問法。請同時修改「一件事」，"
+            "或者在該問題上註明只是改了說法（reworded）"
+        ),
+        (
+            "“{title}” has a new meaning in {part}, but the bundle asks it as before. Change the bundle with it, or"
+            " declare at the question that it is only reworded"
+        ),
+    ),
+    "part-fixed-changed": (
+        "{part} 的问题“{title}”意思变了，这里却还是原来的固定答案。请同时修改或删除这个固定答案（fixed）",
+        "{part} 的問題「{title}」意思變了，這裡卻還是原來的固定答案。請同時修改或刪除這個固定答案（fixed）",
+        "“{title}” has a new meaning in {part}, but the bundle answers it as before. Change or remove its fixed answer",
+    ),
     "part-field-unused": (
         "询问了 {field}，却没有用处",
         "詢問了 {field}，卻沒有用處",

@@ -25,6 +25,7 @@ from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
 from services.cases.filing.drafts.views import draft_view, saved_view
@@ -47,6 +48,7 @@ def save_draft(
     is_strict: bool = False,
     sources: Mapping[str, str] | None = None,
     save: object = None,
+    item_version: int | None = None,
 ) -> SavedDraft:
     """Save changed answers in a draft, in their canonical spelling.
 
@@ -62,7 +64,7 @@ def save_draft(
     applicant = roles.applicant_of(tx.actor)
     values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
     before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
-    draft = before or _begin(tx, draft_id, item, base)
+    draft = before or _begin(tx, draft_id, item, base, item_version)
     _require_mine(tx.actor, draft)
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
@@ -90,11 +92,13 @@ def begin_draft(
     *,
     is_ahead: bool = False,
     save: object = None,
+    item_version: int | None = None,
 ) -> SavedDraft:
     """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
 
     `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
-    With `is_ahead`, fields are filled in even if the form will only show them after other answers.
+    With `is_ahead`, fields are filled in even if the form will only show them after other answers. `item_version` is
+    the earlier version whose questions were answered, for example without a network.
     """
     roles.require_registered(account)
     if tx.actor.counter:
@@ -102,18 +106,26 @@ def begin_draft(
         require_verified(tx, item, account)
     given = require_object(form or {})
     found = known_answers(tx, item, account, given, is_ahead=is_ahead)
+    if item_version is not None:
+        published = tx.catalogue.get_online(item).form.questions
+        answered = tx.item(item, item_version).form.questions
+        found = {name: known for name, known in found.items() if answered.get(name) == published.get(name)}
     answers = {name: value for name, (value, _) in found.items()}
     sources = {name: source for name, (_, source) in found.items()}
-    return save_draft(tx, draft_id, item, answers | given, 0, sources=sources, save=save)
+    return save_draft(tx, draft_id, item, answers | given, 0, sources=sources, save=save, item_version=item_version)
 
 
-def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None) -> Draft:
+def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, item_version: int | None) -> Draft:
     applicant = roles.applicant_of(tx.actor)
     if item is None:
         raise NotFound("draft", draft_id)
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     roles.require_audience(applicant, offered.description["audience"])
+    if item_version is not None:
+        offered = tx.item(offered.code, item_version)
+        if not offered.is_online:
+            raise NotFound("item", item)
     known = draft_access.require_id(draft_id)
     draft_count = store.lock_and_count(tx.session, known, applicant.subject)
     if base != 0 or store.is_filed(tx.session, known, applicant.subject):
@@ -146,7 +158,7 @@ def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     if offered.version != draft.item_version:
         before = tx.item(draft.item, draft.item_version).form
-        draft = domain.carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
+        draft = carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
         store.update(tx.session, tx.ciphers.drafts, draft)
     return draft_view(draft, tx)
 

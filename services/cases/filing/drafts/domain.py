@@ -1,5 +1,5 @@
 """The rules of drafts: how concurrent changes from two channels are merged field by field (optimistic concurrency
-control), and which answers fit a newer form.
+control).
 
 A repeating group has an entry for each row (`holders-k3`) and for each cell (`holders-k3-share`). A row's entry is
 True, or None once the row is removed. This tombstone keeps a stale page from bringing the row back.
@@ -16,8 +16,6 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.questions import Form, Question
-from onehall.contracts.questions.decimals import unit_of
 
 MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""
@@ -95,7 +93,7 @@ class Entry:
 class Draft:
     """A form that is still being filled in, in the version of the item with which it was begun.
 
-    `revision` rises with every change. `left_over` are answers of an older form without a field in this one. `is_lost`
+    `revision` rises with every change. `left_over` are answers of an older form that do not hold in this one. `is_lost`
     says that the answers can no longer be decrypted; the applicant then continues with an empty form.
 
     `filed_as` is the newest case, or joint case, that the applicant has filed for the item since the draft was begun.
@@ -117,6 +115,8 @@ class Draft:
     array_saves: Mapping[str, int] = field(default_factory=dict)
     """The number of the last save in which an open form has sent a whole group, by `order_key` and page. A row that it
     had added and removed before any save arrived has no tombstone, so only this keeps a late save from adding it."""
+    left_over_versions: Mapping[str, int] = field(default_factory=dict)
+    """The version of the item that has the words of each answer in `left_over`."""
 
     @property
     def answers(self) -> dict[str, Any]:
@@ -265,46 +265,3 @@ def has_unseen_changes(draft: Draft, known: int, save: SaveId | None) -> bool:
         return draft.revision != known
     since = [entry.page for entry in draft.entries.values() if entry.revision > known]
     return draft.revision != known and (not since or any(page != save.page for page in since))
-
-
-def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel: str, at: datetime) -> Draft:
-    """Move the draft from the form `before` to that of another version of its item.
-
-    An answer goes to `left_over` if that form has no such field or column, or if it cannot show the value.
-    """
-    groups = {each.name for each in form.groups}
-
-    def stays(key: str, value: Any) -> bool:
-        if key.count("-") == 1:
-            return key.partition("-")[0] in groups
-        return fits(value, form.question(key), before.question(key))
-
-    fitting = {key: entry for key, entry in draft.entries.items() if stays(key, entry.value)}
-    left = {key: value for key, value in draft.answers.items() if key not in fitting}
-    return replace(
-        draft,
-        item_version=version,
-        revision=draft.revision + 1,
-        channel=channel,
-        updated_at=at,
-        expires_at=at + TTL,
-        entries=fitting,
-        left_over={**draft.left_over, **left},
-    )
-
-
-def fits(value: Any, question: Question | None, before: Question | None) -> bool:
-    """Return whether a field can show the answer to the question `before`: it has the right type and unit, and is among
-    the choices if there are any. Other errors are reported when the form is filed."""
-    if question is None or question.computed or question.columns:
-        return False
-    if before and unit_of(question.schema) != unit_of(before.schema):
-        return False
-    if question.kind == "choices" and value is not None:
-        return isinstance(value, list) and all(each in question.choices for each in value)
-    schema = question.schema
-    if value is None or ("enum" in schema and value in schema["enum"]):
-        return True
-    kinds: dict[str, Any] = {"string": str, "integer": int | str, "number": int | float | str, "boolean": bool}
-    kind = kinds.get(schema["type"], object)
-    return "enum" not in schema and isinstance(value, kind) and (kind is bool or not isinstance(value, bool))

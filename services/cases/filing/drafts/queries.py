@@ -26,6 +26,7 @@ from services.cases.filing.drafts import evidence, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.existing_applications import list_existing
+from services.cases.filing.drafts.left_over import list_earlier_answers
 from services.cases.filing.drafts.views import draft_view, listed_view, named_in
 from services.cases.filing.eligibility.views import unmet_conditions_in
 from services.cases.rules import validation
@@ -75,6 +76,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     }
     return {
         "draft": draft_view(draft, tx),
+        "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),
         "documents": documents_view(
             description,

@@ -12,6 +12,7 @@ from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions import Question
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.question_meaning import asks_the_same, carry_answer
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
@@ -25,7 +26,6 @@ from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.queries import may_renew
 from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.commands import save_draft
-from services.cases.filing.drafts.domain import fits
 from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import ENDED
@@ -113,9 +113,9 @@ def _fitting(
     kept = {}
     for name, value in answers.items():
         new, old = questions.get(name), before.get(name)
-        if fits(value, new, old):
-            kept[name] = value
-        elif new and old and new.columns and old.columns and len(value) <= new.max_rows:
+        if (carried := carry_answer(value, old, new)) is not None:
+            kept[name] = carried
+        elif new and old and new.columns and old.columns and asks_the_same(old, new) and len(value) <= new.max_rows:
             kept[name] = [{"id": row["id"]} | _fitting(row, new.columns, old.columns) for row in value]
     return kept
 

@@ -35,10 +35,11 @@ class DraftEntrypoints(CasesBase):
         account: dict[str, Any] | None,
         form: dict[str, Any] | None = None,
         save: str | None = None,
+        item_version: int | None = None,
     ) -> SavedDraft:
         """Begin a draft that is filled in with what the platform knows (`services.cases.documents.prefilling`)."""
         with self.transaction() as tx:
-            return draft_commands.begin_draft(tx, id, item, account, form, save=save)
+            return draft_commands.begin_draft(tx, id, item, account, form, save=save, item_version=item_version)
 
     renew_draft = rpc_of_filer(draft_commands.renew_draft)
     delete_draft = rpc_of_filer(draft_commands.delete_draft)

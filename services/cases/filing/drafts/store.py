@@ -32,7 +32,7 @@ FILED_AS = """
 """
 """The SQL expression for `Draft.filed_as` in a query of the table `drafts`."""
 
-_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as", "array_saves")
+_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as", "array_saves", "left_over_versions")
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
 _NAMES = tuple(each.name for each in fields(Draft) if each.name not in _NON_COLUMNS)
@@ -174,6 +174,7 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
         {
             "entries": entries,
             "left_over": dict(draft.left_over),
+            "left_over_versions": dict(draft.left_over_versions),
             "sources": sources,
             "array_saves": dict(draft.array_saves),
             "pages": {name: each for name, each in pages.items() if each["page"]},
@@ -197,7 +198,13 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         name: Entry(**entry, source=sources.get(name), **pages.get(name, {}))
         for name, entry in content["entries"].items()
     }
-    return Draft(**columns, entries=entries, left_over=content["left_over"], array_saves=content.get("array_saves", {}))
+    return Draft(
+        **columns,
+        entries=entries,
+        left_over=content["left_over"],
+        array_saves=content.get("array_saves", {}),
+        left_over_versions=content.get("left_over_versions", {}),
+    )
 
 
 def _associated_data(draft_id: str) -> bytes:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from chassis.domain.case_responses import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
@@ -11,7 +12,9 @@ from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view
 from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.domain import Draft, Merge
+from services.cases.filing.drafts.left_over import mask_left_over
 from services.cases.rules import validation
 
 
@@ -51,7 +54,7 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
 
     `newer` is None or `{"version", "fits", "left_over"}`: the names of the answers that would be kept and of those that
     would not. It is also None if only the wording of the item has changed. The draft's own `left_over` has answers
-    whose field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
+    that an earlier renewal left. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
     filled in automatically, and not changed since, to the source of their value.
     """
     masked = handler_id_masking.masked_fields(tx, tx.item(draft.item, draft.item_version))
@@ -59,7 +62,7 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
         **listed_view(draft, tx),
         "form": handler_id_masking.mask(masked, _with_computed(draft, tx)),
         "sources": draft.sources,
-        "left_over": dict(draft.left_over),
+        "left_over": mask_left_over(tx, draft),
         "is_lost": draft.is_lost,
         "newer": _newer(draft, tx),
     }
@@ -110,12 +113,16 @@ def _newer(draft: Draft, tx: Transaction) -> NewerVersion | None:
     if published is None or not published.is_online or tx.open_item(draft.item, draft.item_version):
         return None
     before = tx.item(draft.item, draft.item_version).form
-    carried = domain.carry_over(
-        draft, published.version, published.form, before, channel=draft.channel, at=draft.updated_at
+    carried = carry_over(
+        replace(draft, left_over={}),
+        published.version,
+        published.form,
+        before,
+        channel=draft.channel,
+        at=draft.updated_at,
     )
-    answered = draft.answers
     return {
         "version": published.version,
-        "fits": [name for name in answered if name in carried.entries],
-        "left_over": [name for name in answered if name not in carried.entries],
+        "fits": [name for name in draft.answers if name not in carried.left_over],
+        "left_over": list(carried.left_over),
     }

@@ -4,17 +4,23 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from copy import deepcopy
 from dataclasses import asdict
+from typing import Final
 
 from onehall.contracts.questions import Form
 from onehall.contracts.responses.item_editing import Source
+from services.cases.catalogue.joint_form.changed_parts import find_changes, find_outdated
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
+from services.cases.catalogue.source.decompiler import lift_questions
 from services.cases.catalogue.source.file_validation import can_compile
 from services.cases.catalogue.validation import joint_items
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import store, validation_errors
 from services.cases.item_editing.domain import Draft
+
+_WORDING: Final = ("title", "hint", "unit", "choices", "other", "rows", "reworded")
 
 
 def part_codes(source: Source) -> list[str]:
@@ -26,7 +32,31 @@ def part_codes(source: Source) -> list[str]:
 def with_proposal(tx: Transaction, source: Source) -> Source:
     """Any other source is returned as it is."""
     is_bundle = part_codes(source) or ("proposed" in source and can_compile(source))
-    return joint_proposal.complete(source, load_parts(tx, source)) if is_bundle else source
+    if not is_bundle:
+        return source
+    parts = load_parts(tx, source)
+    return joint_proposal.complete(source, parts, find_changes(load_published(tx, parts), parts))
+
+
+def with_new_wording(tx: Transaction, source: Source) -> Source:
+    """Give a bundle's own question the words of its part, if no part still asks it with the old meaning."""
+    parts = load_parts(tx, source)
+    changes = find_changes(load_published(tx, parts), parts)
+    users: dict[str, list[tuple[str, str]]] = {}
+    for own in split_by_region(source).values():
+        for part in own.get("parts", ()):
+            for name, joint in part.get("fields", {}).items():
+                users.setdefault(joint, []).append((part["item"], name))
+    updated = deepcopy(source)
+    for section in updated.get("asks", {}).values():
+        for joint in section.keys() & users.keys():
+            if all(user in changes for user in users[joint]):
+                code, name = users[joint][0]
+                new = lift_questions(parts[code])[name]
+                old = section[joint] if isinstance(section[joint], dict) else {}
+                section[joint] = {key: value for key, value in old.items() if key not in _WORDING}
+                section[joint] |= {key: new[key] for key in _WORDING if key in new}
+    return updated
 
 
 def load_parts(tx: Transaction, source: Source) -> dict[str, Description]:
@@ -62,11 +92,13 @@ def _compiled(draft: Draft) -> dict[str, Description]:
 
 
 def _breaks(tx: Transaction, draft: Draft, bundle: Description) -> bool:
-    """Another fee, text or optional question does not, so a department changes those without waiting for anybody."""
+    """A fee, a rewording or an optional question does not, so a department changes those without waiting."""
     if not bundle["online"]:
         return False
     before = load_published(tx, (part["item"] for part in bundle["parts"]))
     after = before | _compiled(draft)
+    if any(find_outdated(bundle, bundle, find_changes(before, after))):
+        return True
     # the rules of joint items do not cover questions that are required only under a condition
     is_more_required = any(not _required(after[code]) <= _required(item) for code, item in before.items())
     return is_more_required or any(joint_items.errors_of([bundle, *after.values()]))

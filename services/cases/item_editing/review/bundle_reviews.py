@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import Any
 
+from onehall.contracts.questions import Form
 from onehall.contracts.responses.item_editing import Source
+from services.cases.catalogue.question_meaning import list_changed
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import commands, queries, store
@@ -35,7 +37,8 @@ def update_bundles(tx: Transaction, part: Draft) -> None:
 
 def _propose(tx: Transaction, bundle: Draft, part: Draft, *, is_untouched: bool) -> None:
     """Work in progress stays with its editors. Anything else is reviewed, also if it was approved before."""
-    saved = commands.write(tx, replace(bundle, status="draft"), bundle.source)
+    source = proposals.with_new_wording(tx, bundle.base) if is_untouched and bundle.base else bundle.source
+    saved = commands.write(tx, replace(bundle, status="draft"), source)
     if is_untouched or bundle.status in store.IN_REVIEW:
         basis = Review.of(bundle).basis or checks.basis_of(tx, bundle)
         review = replace(
@@ -73,10 +76,27 @@ def list_to_agree(tx: Transaction, draft: Draft) -> list[str]:
     if not (items := proposals.load_parts(tx, draft.source)):
         return []
     published = queries.published(tx, draft.code)
-    before = _entries(proposals.with_proposal(tx, published.source)) if published else []
-    changed = [(office, part) for office, part in _entries(draft.source) if (office, part) not in before]
+    followed = proposals.with_proposal(tx, proposals.with_new_wording(tx, published.source)) if published else None
+    before = _entries(followed) if followed else []
+    new_meanings = _list_new_meanings(followed, draft.source) if followed else set()
+    changed = [
+        (office, part)
+        for office, part in _entries(draft.source)
+        if (office, part) not in before or not new_meanings.isdisjoint(part["fields"].values())
+    ]
     offices = {code: (each["department"], each["region"]) for code, each in items.items()}
     return sorted({part["item"] for office, part in changed if offices.get(part["item"], office) != office})
+
+
+def _list_new_meanings(before: Source, after: Source) -> set[str]:
+    """Return the bundle's own questions that its editors have changed. The parts' officers read their own words."""
+    old = {item["code"]: Form.of(item).questions for item in compile_source(before, online=True)}
+    names: set[str] = set()
+    for item in compile_source(after, online=True):
+        proposed = after.get("proposed", {}).get(item["region"], {}).get("properties", {})
+        changed = list_changed(old.get(item["code"], {}), Form.of(item).questions)
+        names.update(name for name in changed if "x-title" not in proposed.get(name, {}))
+    return names
 
 
 def _entries(source: Source) -> list[tuple[tuple[str, str], dict[str, Any]]]:

@@ -10,6 +10,7 @@ from services.cases.catalogue import backward_compatibility
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
@@ -47,6 +48,7 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
         return None, as_problems(sources[0], broken.errors)
     new = [each.description for each in plan.versions.values()]
     errors = [error for each in new for error in _errors_of_ownership(ServiceItem(each), published)]
+    errors += bundle_updates.list_errors(tx.session, {item["code"]: item for item in new})
     for draft in drafts:
         if split_by_region(draft.source).keys() <= plan.skipped.keys():
             errors.append(item_error(draft.code, "", "edit-withdrawn"))

@@ -18,6 +18,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.review import bundle_reviews
+from services.cases.item_editing.review.changed_answers import describe_changed_answers
 from services.cases.item_editing.review.checks import has_errors
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.impact import impact_of
@@ -71,6 +72,7 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
         "guide": _changed_guide(tx, draft.code),
         "names": names_in(tx, [each.description for each in (*before.values(), *after.values())]),
         "impact": impact_of(tx, before, after) if before and after else None,
+        "answers": describe_changed_answers(tx, draft.source, before, after),
         "publish_on": review.publish_on,
         "ended": review.ended,
         "reason": review.reason,

@@ -389,7 +389,9 @@ def reworded(item, version):
     """The item with a better name, title and hint, and this version."""
     description = copy.deepcopy(item.description) | {"version": version}
     description["name"]["en"] = "Better words"
-    description["form"]["properties"]["telephone"] |= {"x-title": description["name"], "x-hint": description["name"]}
+    telephone = description["form"]["properties"]["telephone"]
+    telephone["x-reworded"] = {telephone["x-title"]["zh-Hans"]: description["name"]["zh-Hans"]}
+    telephone |= {"x-title": description["name"], "x-hint": description["name"]}
     return ServiceItem(description)
 
 

@@ -6,8 +6,9 @@ import pytest
 
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions import Form
+from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import MAX_ROWS_EVER, require_within_limits, split
-from services.cases.filing.drafts.domain import SaveId, begun, carry_over, merge
+from services.cases.filing.drafts.domain import SaveId, begun, merge
 from services.cases.rules import validation
 from tests.support.cases.company_item import company_answers, company_item, text
 

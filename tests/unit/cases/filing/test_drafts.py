@@ -8,7 +8,8 @@ from hypothesis import strategies as st
 
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions import Form
-from services.cases.filing.drafts.domain import SaveId, begun, carry_over, has_unseen_changes, merge
+from services.cases.filing.drafts.carry_over import carry_over
+from services.cases.filing.drafts.domain import SaveId, begun, has_unseen_changes, merge
 
 NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)
 FIELDS = st.sampled_from(["name", "address", "phone"])
@@ -161,7 +162,7 @@ FORM = {
 
 def test_what_fits_a_newer_form_is_carried_over_and_the_rest_is_named():
     old = draft_of(name="Li", age="about 70", sex="woman", alone=True, fax="1")
-    new = carry_over(old, 2, Form.of({"form": FORM}), Form({}), channel="web", at=NOW)
+    new = carry_over(old, 2, Form.of({"form": FORM}), Form.of({"form": FORM}), channel="web", at=NOW)
     assert new.form == {"name": "Li", "age": "about 70", "alone": True}
     assert new.left_over == {"sex": "woman", "fax": "1"}
     assert (new.item_version, new.revision) == (2, old.revision + 1)
@@ -170,7 +171,7 @@ def test_what_fits_a_newer_form_is_carried_over_and_the_rest_is_named():
 @pytest.mark.parametrize(("field", "value"), [("alone", "yes"), ("name", 3), ("name", True), ("age", False)])
 def test_another_kind_of_answer_does_not_fit(field, value):
     assert carry_over(
-        draft_of(**{field: value}), 2, Form.of({"form": FORM}), Form({}), channel="web", at=NOW
+        draft_of(**{field: value}), 2, Form.of({"form": FORM}), Form.of({"form": FORM}), channel="web", at=NOW
     ).left_over == {field: value}
 
 

@@ -129,7 +129,8 @@ def test_a_question_changes_to_every_kind(drafts):
         assert (page.values["question-last.last.kind"], drafts.errors) == ([kind], [])
 
 
-def test_a_reworded_choice_keeps_its_code_and_another_one_does_not_get_it(drafts):
+def test_an_unpublished_choice_keeps_its_code_while_it_is_typed_and_another_one_does_not_get_it(drafts):
+    drafts.open("questions", "question-type").send({"question-type.choices": "餐饮服务\n食品销售"})
     drafts.open("questions", "question-type").send({"question-type.choices": "餐饮服务\n单位食堂"})
     choices = drafts.source["asks"]["店铺"]["type"]["choices"]
     assert list(choices.values()) == ["餐饮服务", "单位食堂"]

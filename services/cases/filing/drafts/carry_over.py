@@ -1,0 +1,54 @@
+"""Moves a draft to another version of its form. An answer stays only if it says the same there."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from onehall.contracts.questions import Form
+from services.cases.catalogue.question_meaning import carry_answer, has_new_meaning, keeps_rows
+from services.cases.filing.drafts.domain import TTL, Draft, Entry
+
+
+def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel: str, at: datetime) -> Draft:
+    """Move the draft from the form `before` to `form`. What does not hold there as a whole goes to `left_over`."""
+    revision = draft.revision + 1
+    groups = {group.name for group in form.groups if keeps_rows(group.name, before, form)}
+    entries = {}
+    for key in dict.fromkeys([*draft.entries, *(answer.key for answer in before.walk(draft.form))]):
+        if "-" in key and key.partition("-")[0] not in groups:
+            continue
+        if key.count("-") == 1:
+            entries[key] = draft.entries[key]
+            continue
+        old = before.question(key)
+        new = form.question(key)
+        if old is None or new is None or new.columns or new.computed:
+            continue
+        entry = draft.entries.get(key, Entry(None, 0, channel))
+        value = carry_answer(entry.value, old, new)
+        if value != entry.value or has_new_meaning(old, new):
+            # this counts as a change even without an answer, so that a page with the old words cannot save over it
+            source = None if value is None else entry.source
+            entries[key] = Entry(value, revision, channel, before=entry.value, source=source)
+        elif key in draft.entries:
+            entries[key] = entry
+    left = {key: value for key, value in draft.answers.items() if not _is_whole(value, entries.get(key))}
+    return replace(
+        draft,
+        item_version=version,
+        revision=revision,
+        channel=channel,
+        updated_at=at,
+        expires_at=at + TTL,
+        entries=entries,
+        left_over={**draft.left_over, **left},
+        left_over_versions={**draft.left_over_versions, **dict.fromkeys(left, draft.item_version)},
+    )
+
+
+def _is_whole(given: Any, carried: Entry | None) -> bool:
+    if carried is None or carried.value is None:
+        return False
+    return not (isinstance(given, list) and isinstance(carried.value, list) and len(carried.value) < len(given))
