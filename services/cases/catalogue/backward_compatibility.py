@@ -39,7 +39,7 @@ NEW_KEYS: Final = {
     ),
     "0.6.0": NewKeys(
         of_item=("verified_identity",),
-        of_question=("x-convert-units", "x-identifies"),
+        of_question=("x-convert-units", "x-identifies", "x-reworded"),
     ),
 }
 
