@@ -11,7 +11,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import DraftView
-from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
+from gateway.pages.filing.draft_context import DONE, OPTIONAL, DraftContext, Task, open_draft
 from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.filing.quick_filing import is_confirmable
 from gateway.web.page import Page, ThisPage
@@ -43,11 +43,20 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
         url=opened.address,
         tasks=[*opened.tasks, opened.check] if opened.has_list else [],
         done=sum(task.state in (DONE, OPTIONAL) for task in opened.tasks),
-        next=opened.next,
+        next=_first_changed(opened) if flash == "renewed" else opened.next,
         flash=flash,
         left_over=list(word_earlier_answers(page, opened.found).values()),
         lost=_labels(item, found, found["newer"]["left_over"], page) if found["newer"] else [],
     )
+
+
+def _first_changed(opened: DraftContext) -> Task:
+    """An optional question without an answer would otherwise be skipped."""
+    changed = {key.partition("-")[0] for key in opened.draft["left_over"]}
+    for number, task in opened.groups.items():
+        if task == opened.next or not changed.isdisjoint(opened.item["layout"][number - 1]["fields"]):
+            return task
+    return opened.next
 
 
 def _labels(item: dict[str, Any], draft: DraftView, names: list[str], page: Page) -> list[str]:

@@ -60,6 +60,14 @@ def list_changed(old: Mapping[str, Question], new: Mapping[str, Question]) -> li
     return [name for name in new if name in old and has_new_meaning(old[name], new[name])]
 
 
+def leads_to_current_text(earlier: str, question: Question) -> bool:
+    """Return whether a text was reworded to the title or to a label that the question has now."""
+    title = _title_with_unit(question)
+    labels = _labels(question).values()
+    later = _later_wordings(_normalize(earlier), question)[1:]
+    return any(text == title or title.startswith(f"{text}(") or text in labels for text in later)
+
+
 def keeps_rows(group: str, before: Form, after: Form) -> bool:
     old = before.questions.get(group)
     new = after.questions.get(group)

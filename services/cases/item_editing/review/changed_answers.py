@@ -8,7 +8,7 @@ from onehall.contracts.questions import Question
 from onehall.contracts.responses.item_editing import Source
 from onehall.contracts.responses.item_review import ChangedAnswers, ChangedQuestion
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.question_meaning import REWORDED, list_changed
+from services.cases.catalogue.question_meaning import REWORDED, leads_to_current_text, list_changed
 from services.cases.core.transaction import Transaction
 
 
@@ -36,5 +36,8 @@ def _new_declarations(old: Mapping[str, Question], new: Mapping[str, Question]) 
     for name, question in new.items():
         if name in old:
             known = old[name].schema.get(REWORDED, {}).items()
-            yield from (pair for pair in question.schema.get(REWORDED, {}).items() if pair not in known)
+            for earlier, later in question.schema.get(REWORDED, {}).items():
+                # an editor may have typed on after declaring it
+                if (earlier, later) not in known and leads_to_current_text(earlier, question):
+                    yield earlier, later
             yield from _new_declarations(old[name].columns, question.columns)

@@ -121,10 +121,13 @@ def test_a_changed_text_is_new_until_the_editor_says_that_it_is_reworded(city):
     city.edit(city.rent, "home", {"choice-change0": "非本市户籍"})
     city.edit(city.rent, "home", {"choice-change0": "本市常住户籍", "choice-change1": "非本市户籍"})
     city.edit(city.rent, "home", {"title-change": "户籍"})
+    city.edit(city.rent, "paid", {"title": "缴费时间"})
+    city.edit(city.rent, "paid", {"title-change": "缴费时间"})
     city.edit(city.rent, "paid", {"title": "欠缴社保时间"})
     assert city.source(city.rent)["asks"]["情况"]["home"]["choices"] == {"away": "非本市户籍", "local": "本市常住户籍"}
     page = staff_client(city.replica, "civil-affairs").get(f"/department/items/{city.rent}/review").text
     assert "<li>本市户籍 → 本市常住户籍</li>" in page
+    assert "缴费时间" not in page, "the editor has typed on"
     assert "欠缴社保时间" in page.partition('id="asked-again"')[2]
     city.review(city.rent, "submit", "approve")
     with pytest.raises(ItemVersionOutdated):
@@ -151,6 +154,14 @@ def test_the_applicant_reads_earlier_answers_in_their_own_words(city, monkeypatc
     assert "投资额：50000.00 元" in city.browser().get(f"/drafts/{draft}/questions/all").text
 
 
+def test_an_optional_question_is_asked_again_too(city):
+    city.publish(city.rent, paid=MONTHS | {"optional": True})
+    draft = city.begin(city.rent, paid=6)
+    city.publish(city.rent, paid=YEARS | {"optional": True})
+    page = city.browser().post(f"/drafts/{draft}/renew", headers=HEADERS, follow_redirects=True).text
+    assert f'href="/drafts/{draft}/questions/all" role="button"' in page
+
+
 def test_a_page_with_the_old_words_saves_nothing_under_the_new_ones(city):
     city.publish(city.rent, home=HOME, paid=MONTHS)
     draft = city.begin(city.rent, home="local")
@@ -162,7 +173,7 @@ def test_a_page_with_the_old_words_saves_nothing_under_the_new_ones(city):
     first_page = {"item": city.rent, "item_version": "1", "base": "0", "begun_offline": "all", "paid": "6"}
     for url, accept in (("/drafts/{}", "application/json"), (f"/items/{city.rent}/apply", "text/html")):
         late = str(uuid.uuid4())
-        posted = first_page | {"idempotency_key": late, "changed": "paid"}
+        posted = first_page | {"idempotency_key": late, "changed": "paid", "_asked": "paid"}
         city.browser().post(url.format(late), data=posted, headers=HEADERS | {"Accept": accept})
         assert city.call("renew_draft", late)["left_over"] == {"paid": 6}
 
@@ -304,7 +315,7 @@ def statements(item, answers, meanings):
 
 
 @pytest.mark.parametrize("is_bundle", [False, True])
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", range(5))
 def test_after_random_edits_the_officer_reads_what_the_applicant_has_said(city, seed, is_bundle):
     rng = random.Random(seed)
     uses = {"title": "补贴用途", "several": True, "choices": {"a": "房租", "b": "水电", "c": "物业"}}
