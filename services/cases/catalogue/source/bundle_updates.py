@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from chassis.db.database import Session
 from services.cases.catalogue import store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.joint_form.changed_parts import Changes, find_changes, find_outdated
 from services.cases.catalogue.publishing import FILE, digest
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
 from services.cases.catalogue.store import NewVersion
 from services.cases.catalogue.validation import item_rules, joint_items
+from services.cases.catalogue.validation.changed_parts import Changes, find_changes, find_outdated
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,7 +23,6 @@ from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN
-from services.cases.catalogue.joint_form.changed_parts import find_changes
 from services.cases.catalogue.source import bundle_updates, compiler, file_reader, joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.file_reader import ItemFile
@@ -33,6 +32,7 @@ from services.cases.catalogue.source.question_validation import errors_of_questi
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
 from services.cases.catalogue.validation import item_rules, rules
+from services.cases.catalogue.validation.changed_parts import find_changes
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.memoized_validator import memoized_validator
 from services.cases.catalogue.validation.schema_errors import (

@@ -10,12 +10,12 @@ from typing import Final
 
 from onehall.contracts.questions import Form
 from onehall.contracts.responses.item_editing import Source
-from services.cases.catalogue.joint_form.changed_parts import find_changes, find_outdated
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.decompiler import lift_questions
 from services.cases.catalogue.source.file_validation import can_compile
 from services.cases.catalogue.validation import joint_items
+from services.cases.catalogue.validation.changed_parts import find_changes, find_outdated
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import store, validation_errors
 from services.cases.item_editing.domain import Draft

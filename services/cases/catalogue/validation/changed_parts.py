@@ -20,7 +20,7 @@ Changes = Mapping[tuple[str, str], tuple[Question, Question]]
 
 
 def find_changes(before: Mapping[str, Description], after: Mapping[str, Description]) -> Changes:
-    changes = {}
+    changes: dict[tuple[str, str], tuple[Question, Question]] = {}
     for code in sorted(before.keys() & after.keys()):
         if before[code] is not after[code]:
             old = Form.of(before[code]).questions
