@@ -188,7 +188,7 @@ class DocumentView(TypedDict):
 
     code: str
     types: list[str]
-    legacy_types: NotRequired[list[str]]
+    legacy_types: list[str]
     most: int
     most_bytes: int
     files: list[AttachmentView]
@@ -397,4 +397,4 @@ class DraftFile(TypedDict):
     costs: list[dict[str, Any]]
     existing: Sequence[dict[str, Any]]
     repeats: list[dict[str, Any]]
-    may_accept: NotRequired[bool]
+    may_accept: bool

@@ -274,11 +274,8 @@ class WebSessions:
             raise SessionEnded
         actor = await self._tokens.actor_of(session["access_token"])
         about = (session["name"], actor, session["locale"], session["language_chosen"])
-        # during an upgrade, an older identity does not send these
-        more = (session.get("unreachable"), session.get("age"), session.get("large_text"), session.get("username"))
-        return Visitor(
-            secret, *about, *more, known=tuple(session.get("family", ())), companies=tuple(session.get("companies", ()))
-        )
+        more = (session["unreachable"], session["age"], session["large_text"], session["username"])
+        return Visitor(secret, *about, *more, known=tuple(session["family"]), companies=tuple(session["companies"]))
 
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:
         """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise

@@ -219,9 +219,6 @@ async def _record_and_respond(
 def file_name(result: dict[str, Any], translate: Catalogue, extension: str) -> str:
     """Return the file name for a result's document. It says what the document is, and whom it is about. In the
     catalogue, the first field of a result names this person."""
-    if "name" not in result:
-        # during an upgrade, the previous release of `cases` does not send it for sealed documents
-        return f"{result['number']}.{extension}"
     about = [translate.pick(result["item_name"])] if result["form"] == "decision" else []
     whom = [answer_in_words(field, translate) for field in result["fields"][:1]]
     return build_file_name(translate.pick(result["name"]), *about, *whom, extension=extension)

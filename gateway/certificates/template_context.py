@@ -77,8 +77,7 @@ def date_line(printed: dict[str, Any], translate: Catalogue) -> str:
 
 
 def _validity(printed: dict[str, Any], translate: Catalogue) -> str | None:
-    # during an upgrade, the previous release of `cases` does not send this key
-    if not printed.get("has_validity", True):
+    if not printed["has_validity"]:
         return None
     until = printed["valid_until"]
     return translate("result.valid-until", day=translate.day(until)) if until else translate("result.valid-always")

@@ -69,8 +69,7 @@ class _Names:
 def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
     """Return the cells of a case, in the order of `COLUMNS`."""
     translate = names.translate
-    # during an upgrade, an older service does not have this time
-    decided = _local(row.get("decided_at"), zone)
+    decided = _local(row["decided_at"], zone)
     return [
         row["number"],
         translate.pick(row["item_name"]),

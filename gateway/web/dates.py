@@ -18,7 +18,7 @@ def last_day(until: str, zone: ZoneInfo) -> str:
 def expected_on(due: DueView) -> str | None:
     """Return the day by which an applicant can expect an answer. `due` is the time limit of their case. The last day of
     the limit may be a day off, on which nobody answers."""
-    # replicas of `cases` of the previous release know only the time limit
+    # only the views for applicants have `answer_on`
     return due.get("answer_on") or due["on"]
 
 

@@ -33,10 +33,6 @@ ClosingRatingGiving = Annotated[
     WithJsonSchema({"anyOf": [{"$ref": f"#/components/schemas/{name}"} for name in _SHAPES]}),
 ]
 
-_FIRST_RELEASE_ARGUMENTS = 2
-"""How many arguments `rating.get_statistics` accepted in the first release. During an upgrade, a service of that
-release may still respond, so later arguments are only sent if they have a value."""
-
 
 @router.post("/cases/{number:code}/rating", status_code=201, response_model=Rating | ClosingRating)
 async def rate_case(services: Services, actor: CasesActor, number: str, opinion: ClosingRatingGiving) -> Response:
@@ -82,8 +78,5 @@ async def get_statistics(
     month, or the last twelve months. `/figures/ratings.csv` has the same statistics for spreadsheets. New ratings are
     added at night, at least five at once.
     """
-    arguments = [item, department, region, month, hall, window, channel]
-    while len(arguments) > _FIRST_RELEASE_ARGUMENTS and arguments[-1] is None:
-        arguments.pop()
-    statistics = await services.call(rating.get_statistics, *arguments)
+    statistics = await services.call(rating.get_statistics, item, department, region, month, hall, window, channel)
     return JSONResponse(statistics, headers={"Cache-Control": "public, max-age=10"})

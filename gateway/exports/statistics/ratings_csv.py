@@ -46,8 +46,7 @@ def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: 
         ),
         *map(counted, counts),
         *(_share(row, each) for each in SHARES),
-        # during an upgrade, an older service does not have this count
-        counted(row["by_default"]) if "by_default" in row else "",
+        counted(row["by_default"]),
     ]
 
 

@@ -44,6 +44,5 @@ def _cells(statistics: PublicStatistics, row: Mapping[str, Any], translate: Cata
         *(by, name, row.get("rank")),
         *map(count, (row["rated"], *(row["scores"][score] for score in SCORES), row["bad"])),
         *map(part, SHARES),
-        # during an upgrade, an older service does not have this count
-        count(row["by_default"]) if "by_default" in row else None,
+        count(row["by_default"]),
     ]

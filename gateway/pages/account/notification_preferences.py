@@ -74,7 +74,7 @@ def chosen_in(posted: FormData) -> dict[str, Any]:
     they do not change."""
     topics = {topic: _texts(posted, f"by-{topic}") for topic in TOPICS if topic in posted.getlist("topic")}
     if not topics:
-        # the form is from the first release, and was opened before the upgrade
+        # an open page of release 0.1 has only channels
         return {"locale": text_in(posted, "locale"), "channels": _texts(posted, "channels")}
     if ACTION in topics:
         topics[ACTION] = ["inbox", *topics[ACTION]]
@@ -94,21 +94,20 @@ def _texts(posted: FormData, name: str) -> list[str]:
 
 
 def _page(page: Page, preferences: dict[str, Any], errors: dict[str, str] | None = None) -> Response:
-    # during an upgrade, an older `notify` may respond, which only knows `locale` and `channels`
-    topics = preferences.get("topics", {})
+    topics = preferences["topics"]
     used = {
         topic: [channel for channel in topics.get(topic, CHANNELS) if _is_on(channel, preferences["channels"])]
         for topic in TOPICS
         if topic != WORK or page.signed_in.actor.roles
     }
-    zone = preferences.get("time_zone", page.request.app.state.settings.time_zone)
+    zone = preferences["time_zone"]
     zones = ZONES if zone in ZONES else (*ZONES, zone)
     return page.render(
         "account/preferences.html",
         422 if errors else 200,
-        preferences={"quiet_hours": None, "digest": None} | preferences,
+        preferences=preferences,
         topics=used,
-        offered=preferences.get("offered", CHANNELS),
+        offered=preferences["offered"],
         by_letter=BY_LETTER,
         zones=[(name, page.translate.city_name(name)) for name in zones],
         zone=zone,

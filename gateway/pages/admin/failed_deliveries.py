@@ -14,10 +14,12 @@ router = APIRouter(prefix="/operator/messages")
 @router.get("")
 async def list_failed(page: ThisPage) -> Response:
     found = await page.call(notify.list_given_up)
-    # during an upgrade, an older `notify` may respond, without letters and refused texts
-    more = {name: found.get(name, ()) for name in ("letters", "texts")}
     return page.render(
-        "admin/failed_deliveries.html", items=found["items"], done="done" in page.request.query_params, **more
+        "admin/failed_deliveries.html",
+        items=found["items"],
+        done="done" in page.request.query_params,
+        letters=found["letters"],
+        texts=found["texts"],
     )
 
 

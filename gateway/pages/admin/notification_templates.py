@@ -63,8 +63,7 @@ async def _page(
     """Respond with the page for editing the text of a message. `is_newer` says that somebody else has saved a version
     since the `posted` form was opened."""
     known = await page.call(notify.get_text, event, channel)
-    # during an upgrade, an older `notify` does not send them
-    channels = known.get("channels", CHANNELS)
+    channels = known["channels"]
     if channel not in channels and posted is None:
         channel = channels[0]
         known = await page.call(notify.get_text, event, channel)

@@ -58,9 +58,7 @@ async def show_staff(
 ) -> Response:
     chosen = role if role in STAFF_ROLES else None
     at = department.replace("\x00", "").strip() or None
-    # the previous release of `identity` does not have the last parameters
-    more: tuple[Any, ...] = (None, True) if invited else ()
-    staff = await Owner(page, STAFF).call(identity.list_staff, chosen, at, cursor, *more)
+    staff = await Owner(page, STAFF).call(identity.list_staff, chosen, at, cursor, None, invited)
     return _list_page(page, staff, role=chosen, department=at, invited=invited)
 
 

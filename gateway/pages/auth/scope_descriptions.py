@@ -29,9 +29,8 @@ def describe_scopes(app: dict[str, Any], *, is_ours: bool = False) -> dict[str, 
     to act for the person. For one of our own clients (`is_ours`), the scopes say enough.
     """
     scopes: Collection[str] = app["scopes"]
-    own = [*_OF_CASES, "cases-permissions" if app.get("may_let_act", True) else "cases-people"]
+    own = [*_OF_CASES, "cases-permissions" if app["may_let_act"] else "cases-people"]
     may = [code for scope in scopes for code in (scope, *(own if scope == CASES and not is_ours else ()))]
-    # a previous release of `identity` sends neither
-    roles = app.get("roles") or ()
+    roles = app["roles"]
     at_work = ["role", *(_AT_WORK[role] for role in roles if CASES in scopes)] if roles else []
     return app | {"may": may, "at_work": list(dict.fromkeys(at_work))}

@@ -121,11 +121,11 @@ async def _list(page: Page, shown: str, cursor: str | None, assigned: str | None
 
 def _filters(work: dict[str, Any], chosen: str) -> list[str]:
     """Return the tabs of the worklist. Only supervisors get a tab for escalated cases, since they look after them;
-    these cases are also in everybody's list. The tab for what was done today is left out if `cases` runs the previous
-    release, which does not count that."""
+    these cases are also in everybody's list."""
     counts = work.get("counts", {})
     hidden = [each for each in IF_ANY if each != chosen and not counts.get(each)]
-    hidden += [name for name, source in (("escalated", work), (DONE, counts)) if name not in source]
+    if "escalated" not in counts:
+        hidden.append("escalated")
     return [each for each in SHOWN if each not in hidden]
 
 

@@ -30,8 +30,7 @@ class ChartMonth(NamedTuple):
 def key_figures(statistics: Mapping[str, Any], *, is_partial: bool) -> list[KeyFigure]:
     """Return the figures of the period's last month. While it `is_partial`, counts have no trend: on the 3rd, every
     department would seem to have collapsed."""
-    # during an upgrade, an older service has no times by month
-    times = statistics.get("recent_times", {})
+    times = statistics["recent_times"]
     months = [row | _counts(row) | times.get(row["month"], {}) for row in statistics["months"][-2:]]
     previous, last = months[0] if len(months) > 1 else {}, months[-1]
     figures = []

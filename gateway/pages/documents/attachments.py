@@ -103,7 +103,7 @@ def described(
                 "is_printed": code == printed,
                 "is_portrait": PORTRAIT in document.get("proofs", ()),
                 "earlier": earlier.get(code, []),
-                "accept": accepted([*by_code[code]["types"], *by_code[code].get("legacy_types", ())]),
+                "accept": accepted([*by_code[code]["types"], *by_code[code]["legacy_types"]]),
                 "most": by_code[code]["most"],
                 "fault": upload_error_text(code, page) or errors.get(code, ""),
             }
@@ -114,7 +114,7 @@ def described(
 def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:
     """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
     for pictures, since large ones are made smaller."""
-    names = {DOCX: "Word, WPS", XLSX: "Excel"} if document.get("legacy_types") else {}
+    names = {DOCX: "Word, WPS", XLSX: "Excel"} if document["legacy_types"] else {}
     others = ", ".join(names.get(kind, kind.upper()) for kind in document["types"] if kind not in PICTURES)
     kinds = [translate("document.any-picture")] if takes_pictures(document["types"]) else []
     if others:

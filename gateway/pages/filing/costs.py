@@ -35,9 +35,8 @@ class Costs:
 
 
 def costs_in(found: DraftFile, translate: Catalogue) -> Costs | None:
-    """Return the costs of a draft. `found` is the response of `cases.get_draft`. During an upgrade, an older `cases`
-    does not send them."""
-    every = found.get("costs")
+    """Return the costs of a draft. `found` is the response of `cases.get_draft`."""
+    every = found["costs"]
     if not every:
         return None
     chosen = [each for each in every if each["is_chosen"]]
@@ -52,13 +51,10 @@ def costs_in(found: DraftFile, translate: Catalogue) -> Costs | None:
 
 
 def have_changed(found: DraftFile, posted: FormData) -> bool:
-    """Return whether the costs now differ from those that the page has shown, because an answer was changed.
-
-    During an upgrade, an older `cases` does not send the costs. Then return `False`.
-    """
-    every = found.get("costs")
-    paid = [each for each in every or () if each["is_chosen"] and not _is_free(each["fee"])]
-    return every is not None and text_in(posted, SHOWN) != _codes(paid)
+    """Return whether the costs now differ from those that the page has shown, because an answer was changed."""
+    every = found["costs"]
+    paid = [each for each in every if each["is_chosen"] and not _is_free(each["fee"])]
+    return text_in(posted, SHOWN) != _codes(paid)
 
 
 def _codes(paid: Iterable[Mapping[str, Any]]) -> str:

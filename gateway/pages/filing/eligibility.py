@@ -76,9 +76,8 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
         questions=tuple(_field(page, found["item"], each) for each in found["questions"]),
         hindrances=tuple(found["hindrances"]),
         answers={name: typed[name] for name in names if typed.get(name)},
-        # during an upgrade, an older `cases` does not send them
-        registers=tuple(found.get("registers", ())),
-        existing=tuple(found.get("existing", ())),
+        registers=tuple(found["registers"]),
+        existing=tuple(found["existing"]),
         has_id_number=any(kind == ID_NUMBER for kind, _ in (account or {}).get("documents", ())),
         known=found["known"],
     )

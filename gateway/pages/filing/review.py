@@ -295,10 +295,9 @@ async def _page(
         attached=is_attached(page),
         lacking=_lacking(opened, at_fields, documents) + [("", error) for error in form.other_faults],
         error_text=message,
-        # during an upgrade, an older `cases` does not send them
-        start={"hindrances": opened.found.get("hindrances", ())},
-        existing=opened.found.get("existing", ()),
-        repeats=opened.found.get("repeats", ()),
+        start={"hindrances": opened.found["hindrances"]},
+        existing=opened.found["existing"],
+        repeats=opened.found["repeats"],
         answers_in_words=partial(answers_in_words, item, form.content, page),
         until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, translate)),
         seen=ticks.seen if is_at_counter else None,

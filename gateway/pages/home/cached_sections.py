@@ -60,8 +60,7 @@ def _tile(life_event: dict[str, Any], *, is_signed_in: bool) -> dict[str, Any]:
     """Return the data for the tile of a life event, with the URL to which it leads: its only service, the joint item
     that includes all others, or the list of its services."""
     first, total = life_event["items"][0], life_event["total"]
-    # during an upgrade, an older `cases` may respond
-    is_joint = first.get("joint", False)
+    is_joint = first["joint"]
     if total > 1 and not is_joint:
         return {
             "code": life_event["code"],

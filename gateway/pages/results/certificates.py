@@ -82,8 +82,7 @@ async def show_amendments(page: ThisPage, number: str) -> Response:
     found = await page.rpc.by(page.holder).call(cases.get_certificate, number)
     text = page.translate("certificates.changed-begins")
     message_url = f"/messages/new?{urlencode({'case': found['case'], 'text': text})}"
-    # during an upgrade, an older `cases` may respond
-    if not found.get("amendments"):
+    if not found["amendments"]:
         return RedirectResponse(message_url, 303)
     return page.render("results/amendments.html", headers=_NO_STORE, certificate=found, message_url=message_url)
 

@@ -57,7 +57,18 @@ class FakeDraft:
         validator = validation.validator(self.item["form"])
         errors = validation.errors_in(validation.only_asked(self.form, validator), validator)
         draft = self.draft | {"form": dict(self.form)}
-        return {"draft": draft, "item": self.item, "documents": self.documents, "faults": errors}
+        return {
+            "draft": draft,
+            "item": self.item,
+            "documents": self.documents,
+            "faults": errors,
+            "registers": [],
+            "hindrances": [],
+            "costs": [],
+            "existing": [],
+            "repeats": [],
+            "may_accept": True,
+        }
 
     def save(self, _: str, __: str, changes: dict[str, Any], *___: Any) -> dict[str, Any]:
         before = self.form

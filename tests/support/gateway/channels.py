@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
+from tests.support.gateway.fakes import ITEM, SESSION_DEFAULTS, FakeRpc, GatewayClient, make_gateway_client, make_token
 
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
@@ -12,7 +12,7 @@ PAGE = {"Accept": "text/html", "Accept-Language": "en"}
 
 def session_of(channel: str, **claims: Any) -> dict[str, Any]:
     token = make_token(client_id=channel, channel=channel, **claims)
-    return {"client": channel, "access_token": token, "name": "张三", "locale": None, "language_chosen": True}
+    return {"client": channel, "access_token": token, "name": "张三", **SESSION_DEFAULTS}
 
 
 def at(cookie: str | None, answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:

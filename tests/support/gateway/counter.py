@@ -6,7 +6,16 @@ from typing import Any
 
 from onehall.contracts.id_numbers import with_check_digit
 from tests.support.gateway.applicant_client import EN, KEY, Filled
-from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    ITEM,
+    SESSION_DEFAULTS,
+    FakeRpc,
+    GatewayClient,
+    make_gateway_client,
+    make_token,
+)
 
 ANOTHER = with_check_digit("11010118900101001")
 FORM = f"/hall/visit/drafts/{KEY}/form"
@@ -17,7 +26,7 @@ def serving(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     """Return the RPC object, and the client of a clerk at the hall. The clerk serves a person whose card was read."""
     of_clerk = make_token(client_id="hall", channel="hall", sub="clerk-1", roles=["clerk"])
     of_person = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    session = {"client": "hall", "access_token": of_clerk, "name": "王芳", "locale": None, "language_chosen": True}
+    session = {"client": "hall", "access_token": of_clerk, "name": "王芳", **SESSION_DEFAULTS}
     visit = {"access_token": of_person, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
     known = {"identity.get_web_session": session, "identity.get_visit": visit, "identity.end_visit": None}
     filed = {"cases.get_counter": [], "cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.get_case_file": FILE}

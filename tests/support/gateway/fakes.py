@@ -138,12 +138,25 @@ EVIDENCE: dict[str, Any] = {
     "also_for": [],
     "check": {"fields": [], "differs": False, "reason": None},
 }
+EMPTY_START: dict[str, Any] = {"drafts": [], "existing": [], "questions": [], "hindrances": [], "registers": []}
+"""The lists in the response to `cases.get_start`."""
+SESSION_DEFAULTS: dict[str, Any] = {
+    # a test chooses the language of its pages by `Accept-Language`
+    "locale": None,
+    "language_chosen": True,
+    "large_text": None,
+    "username": None,
+    "unreachable": None,
+    "age": None,
+    "family": [],
+    "companies": [],
+}
 
 
 def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
     """Return the documents of a draft or case in the form in which `cases` returns them. `asked` are their codes, types
     and files."""
-    whole: list[Any] = [{"most": 3, "most_bytes": MAX_BYTES, "files": []} | each for each in asked]
+    whole: list[Any] = [{"most": 3, "most_bytes": MAX_BYTES, "legacy_types": [], "files": []} | each for each in asked]
     changes: Any = more
     return {
         "asked": whole,
@@ -240,7 +253,7 @@ class FakeRpc(Calls):
             raise item
         drafts = self.answers["cases.list_drafts"]["items"]
         known: dict[str, Any] = {"answers": {}, "sources": {}}
-        return {"item": item, "drafts": drafts, "questions": [], "hindrances": [], "known": known}
+        return EMPTY_START | {"item": item, "drafts": drafts, "known": known}
 
     async def can_reach_services(self) -> bool:
         return self.reachable
@@ -387,15 +400,12 @@ def bearer(**claims: Any) -> dict[str, str]:
 def web_session(**claims: Any) -> dict[str, Any]:
     """Return the response of `identity` about a session of the web channel. `claims` are for the access token of the
     session."""
-    return {
+    return SESSION_DEFAULTS | {
         "client": "web",
         "access_token": make_token(client_id="web", channel="web", **claims),
         "expires_at": "2026-11-01T02:03:04+00:00",
         "subject": "sub-1",
         "name": "张三",
-        # a test chooses the language of its pages by `Accept-Language`
-        "locale": None,
-        "language_chosen": True,
         "roles": claims.get("roles", []),
         "department": None,
     }

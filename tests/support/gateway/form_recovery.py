@@ -12,7 +12,15 @@ import httpx2
 from gateway.rpc.calls import Call
 from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from tests.support.gateway.applicant_client import FakeDraft
-from tests.support.gateway.fakes import BASE, FILE, FakeRpc, answer_jwks, make_gateway_client, make_token
+from tests.support.gateway.fakes import (
+    BASE,
+    FILE,
+    SESSION_DEFAULTS,
+    FakeRpc,
+    answer_jwks,
+    make_gateway_client,
+    make_token,
+)
 
 HTML = {"Accept": "text/html", "Accept-Language": "en"}
 STAFFS_FILE = FILE | {"actions": ["accept", "refuse"], "assigned": {}}
@@ -64,7 +72,7 @@ class Identity(FakeRpc):
         roles = {"hall": ["clerk"], "web": ["officer"] if subject == "officer" else []}.get(client, [])
         token = make_token(client_id=client, channel=client, sub=subject, roles=roles, department="civil-affairs")
         known = {"client": client, "access_token": token, "name": subject, "subject": subject}
-        return known | {"locale": None, "language_chosen": True}
+        return SESSION_DEFAULTS | known
 
     def visit(self, secret: str) -> dict[str, Any]:
         citizen, _, clerk = secret.partition(" ")

@@ -22,6 +22,7 @@ PRINTED: dict[str, Any] = {
     "department": "civil-affairs",
     "department_name": {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"},
     "issued_on": "2026-11-24",
+    "has_validity": True,
     "valid_until": "2027-11-24",
     "status": "valid",
     "ended_at": None,

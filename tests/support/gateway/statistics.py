@@ -20,6 +20,7 @@ STATISTICS: dict[str, Any] = {
     "as_of": "2026-11-24T02:03:04Z",
     "now": {"open": 12, "status": {"submitted": 12}, "due": {"overdue": 2, "running": 10}},
     "total": COUNTS | TIMES,
+    "recent_times": {},
     "months": [{"month": "2026-10", **COUNTS, "filed": 0}, {"month": "2026-11", **COUNTS}],
     "regions": [],
     "channels": [{"channel": "web", **COUNTS}],

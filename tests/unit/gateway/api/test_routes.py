@@ -198,7 +198,7 @@ def test_the_catalogue_is_searched_with_filters() -> None:
         ("GET", "/api/v1/access-log?number=1", "identity.list_access_log", (None, "1", None, 20), 200),
         ("POST", "/api/v1/inbox/12/read", "notify.mark_read", ("12",), 204),
         ("GET", "/api/v1/preferences", "notify.get_preferences", (), 200),
-        ("GET", "/api/v1/statistics/ratings?item=i", "rating.get_statistics", ("i", None), 200),
+        ("GET", "/api/v1/statistics/ratings?item=i", "rating.get_statistics", ("i", *[None] * 6), 200),
     ],
 )
 def test_simple_route_maps_to_one_rpc(

@@ -33,6 +33,8 @@ CONFIRM = {
     "client": "<b>Kiosk</b>",
     "device_name": "<script>Hall</script>",
     "scopes": ["cases"],
+    "roles": [],
+    "may_let_act": True,
     "requested_at": "2026-11-01T02:03:04+00:00",
     "username": "citizen",
 }

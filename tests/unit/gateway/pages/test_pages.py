@@ -503,16 +503,13 @@ def test_slow_unread_count_times_out_without_blocking_the_home_page(monkeypatch:
     assert rpc.of("notify.get_unread") == []
 
 
-def test_preferences_of_the_previous_release_are_shown_and_saved() -> None:
+def test_preferences_from_an_open_page_of_release_0_1_are_saved() -> None:
     rpc, client = signed_in(
         {
             "notify.open_inbox": EMPTY,
-            "notify.get_preferences": {"locale": "en", "channels": ["mail"]},
             "notify.set_preferences": None,
         }
     )
-    # the previous `notify` responds during an upgrade, and the previous page may still be open
-    assert 'value="mail" checked' in client.get("/inbox/preferences").text
     assert client.post("/inbox/preferences", data={"locale": "zh-Hant", "channels": ["inbox"]}).status_code == 303
     assert rpc.of("notify.set_preferences") == [({"locale": "zh-Hant", "channels": ["inbox"]},)]
     assert '<html lang="zh-Hant"' in client.get("/inbox").text
@@ -796,7 +793,7 @@ def test_access_log_shows_staff_changes_and_the_hall_of_an_access() -> None:
 def test_escalated_tab_is_shown_only_if_the_worklist_has_escalations() -> None:
     page = {"items": [], "next": None, "counts": {"mine": 0, "unassigned": 100, "escalated": 3}}
     counts = {"rating.get_work_counts": {"message": 7, "rectification": 0}}
-    rpc, client = signed_in({"cases.list_work": page | {"escalated": 3}, **counts}, roles=["officer", "supervisor"])
+    rpc, client = signed_in({"cases.list_work": page, **counts}, roles=["officer", "supervisor"])
     tab = re.compile(r'<a class="oh-work-tabs__tab" href="([^"]+)"[^<]*(?:<span class="oh-work-tabs__count">([^<]+))?')
     tabs = tab.findall(client.get("/work").text)
     assert {path: count for path, count in tabs if count} == {
@@ -804,7 +801,7 @@ def test_escalated_tab_is_shown_only_if_the_worklist_has_escalations() -> None:
         "/work?shown=escalated": "3",
     }
     rpc.answers["rating.get_work_counts"] = ServiceUnavailable("rating")
-    rpc.answers["cases.list_work"] = page
+    rpc.answers["cases.list_work"] = page | {"counts": {"mine": 0, "unassigned": 100}}
     response = client.get("/work")
     assert response.status_code == 200
     assert "escalated" not in response.text

@@ -15,7 +15,7 @@ from services.cases.service import CasesService
 from tests.support.gateway import kiosk
 from tests.support.gateway.channels import at
 from tests.support.gateway.city import make_city, named
-from tests.support.gateway.fakes import make_token
+from tests.support.gateway.fakes import EMPTY_START, make_token
 from tests.support.gateway.sessions import acting, acting_for, signed_in
 
 HALLS, OTHER, GUIDE_ONLY, WITHDRAWN = "511602", "511603", "511621", "511622"
@@ -51,7 +51,7 @@ def responses(items=SIBLINGS):
 
     def get_start(code, *_):
         known = {"answers": {}, "sources": {}}
-        return {"item": get_item(code), "drafts": [], "questions": [], "hindrances": [], "known": known}
+        return EMPTY_START | {"item": get_item(code), "known": known}
 
     def get_guide(kwargs=None):
         return district_selection.local_guide(

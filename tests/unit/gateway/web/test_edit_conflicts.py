@@ -176,6 +176,7 @@ def test_approving_a_stale_bulletin_returns_412_with_the_latest_text() -> None:
 def text_of_messages(version: int, body: str) -> dict[str, Any]:
     return {
         "texts": {language: {"subject": "Accepted", "body": body} for language in LANGUAGES},
+        "channels": ["", "inbox", "mail"],
         "approved": {},
         "fields": ["number"],
         "in_use": version or None,

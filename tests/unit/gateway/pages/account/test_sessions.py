@@ -24,6 +24,8 @@ APP = {
     "name": "A <shop>",
     "since": "2026-11-01T01:00:00Z",
     "scopes": ["profile"],
+    "roles": [],
+    "may_let_act": True,
     "is_lasting": True,
 }
 PAGE, END = "/account/sessions", "/account/sessions/end"

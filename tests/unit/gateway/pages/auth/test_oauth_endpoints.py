@@ -23,6 +23,8 @@ CONSENT = {
     "page": "consent",
     "client": "<b>Library</b>",
     "scopes": ["openid", "odd.scope"],
+    "roles": [],
+    "may_let_act": True,
     "username": "citizen",
     "redirect_uri": CALLBACK,
 }

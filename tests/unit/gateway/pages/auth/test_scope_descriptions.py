@@ -13,6 +13,8 @@ CONSENT = {
     "page": "consent",
     "client": "web",
     "scopes": ["openid", "cases"],
+    "roles": [],
+    "may_let_act": True,
     "username": "wang",
     "redirect_uri": "https://rp.example/callback",
 }
@@ -45,6 +47,6 @@ def test_consent_page_lists_what_staff_roles_allow() -> None:
 
 @pytest.mark.parametrize("role", STAFF_ROLES)
 def test_each_role_has_translated_descriptions(role: str) -> None:
-    codes = describe_scopes({"scopes": ["cases"], "roles": [role]})["at_work"]
+    codes = describe_scopes({"scopes": ["cases"], "roles": [role], "may_let_act": True})["at_work"]
     assert len(codes) == 2
     assert all(f"at-work.{code}" in catalogue.keys for catalogue in CATALOGUES.values() for code in codes)

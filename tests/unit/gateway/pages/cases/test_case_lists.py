@@ -232,9 +232,9 @@ def test_workbook_is_translated_and_has_date_cells() -> None:
 
 
 def test_a_workbook_of_many_pages_asks_once_for_a_region_outside_the_directory() -> None:
-    of_previous_release = {name: value for name, value in WHOLE.items() if name != "decided_at"}
+    undecided = WHOLE | {"decided_at": None}
     outside = WHOLE | {"region": "330102"}
-    rpc, rows = workbook_of([WHOLE] * 3, [of_previous_release, outside], [outside])
+    rpc, rows = workbook_of([WHOLE] * 3, [undecided, outside], [outside])
     assert [row["Decided on"] is None for row in rows] == [False, False, False, True, False, False]
     assert rows[-1]["Region"] == NAME["en"]
     assert rpc.of("cases.get_names") == [([], ["330102"])]

@@ -115,7 +115,10 @@ def test_a_text_message_that_did_not_arrive_leads_to_the_phone_number() -> None:
 )
 def test_operators_see_failed_deliveries_with_readable_labels(event: str, channel: str, expected: str) -> None:
     failed = sent(event=event, channel=channel, status="failed", reason="refused 550") | {"number": None}
-    known = {"identity.get_web_session": web_session(roles=["operator"]), "notify.list_given_up": {"items": [failed]}}
+    known = {
+        "identity.get_web_session": web_session(roles=["operator"]),
+        "notify.list_given_up": {"items": [failed], "letters": [], "texts": []},
+    }
     gateway = make_gateway_client(FakeRpc(known))
     gateway.cookies.set("onehall_web", "w-1")
     shown = gateway.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
@@ -129,7 +132,7 @@ def test_operators_read_which_text_a_provider_refuses() -> None:
     refused = {"provider": "tencent", "text": "1110", "event": "code.issued", "reason": "FailedOperation.X"}
     known = {
         "identity.get_web_session": web_session(roles=["operator"]),
-        "notify.list_given_up": {"items": [], "texts": [refused | {"at": "2026-11-01T02:03:04Z"}]},
+        "notify.list_given_up": {"items": [], "letters": [], "texts": [refused | {"at": "2026-11-01T02:03:04Z"}]},
     }
     gateway = make_gateway_client(FakeRpc(known))
     gateway.cookies.set("onehall_web", "w-1")

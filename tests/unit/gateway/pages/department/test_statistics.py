@@ -22,7 +22,7 @@ WORSE = STATISTICS | {
 def test_api_makes_one_rpc() -> None:
     rpc = FakeRpc({"cases.get_case_statistics": STATISTICS})
     response = make_gateway_client(rpc).get("/api/v1/statistics/cases?from=2026-01&item=x", headers=bearer())
-    assert response.json() == STATISTICS
+    assert response.json() == {name: value for name, value in STATISTICS.items() if name != "recent_times"}
     assert rpc.of("cases.get_case_statistics") == [(None, "x", "2026-01", None, None)]
 
 

@@ -17,6 +17,7 @@ TOTAL: dict[str, Any] = {
     "rated": 1_235,
     "scores": {"1": None, "2": 15, "3": 40, "4": 380, "5": 800},
     "bad": 15,
+    "by_default": 0,
     "good_rate": 0.988,
     **dict.fromkeys(SHARES, 0.5),
     "bounds": {},
@@ -135,4 +136,4 @@ def test_api_passes_its_filters_to_the_service() -> None:
     rpc = FakeRpc({"rating.get_statistics": statistics})
     gateway = make_gateway_client(rpc)
     assert gateway.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == statistics
-    assert rpc.of("rating.get_statistics") == [(None, None, None, "2026-11", None, "3")]
+    assert rpc.of("rating.get_statistics") == [(None, None, None, "2026-11", None, "3", None)]

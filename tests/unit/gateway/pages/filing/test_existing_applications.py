@@ -11,13 +11,13 @@ from gateway.i18n import CATALOGUES
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANSWERS, FORM, serving
-from tests.support.gateway.fakes import CASE, FILE, ITEM, NAME
+from tests.support.gateway.fakes import CASE, EMPTY_START, FILE, ITEM, NAME
 from tests.support.gateway.sessions import signed_in
 
 translate = CATALOGUES["en"]
 AT = "2026-11-24T02:00:00Z"
 HELD = {"number": "OH-7", "joint": None, "item_name": NAME, "is_open": True, "submitted_at": AT, "valid_until": None}
-START = {"item": ITEM, "questions": [], "hindrances": [], "known": {"answers": {}, "sources": {}}, "existing": [HELD]}
+START = EMPTY_START | {"item": ITEM, "known": {"answers": {}, "sources": {}}, "existing": [HELD]}
 COUNTED = ITEM | {"counts_once": [{"answers": ["full_name"]}]}
 REPEAT = {
     "answers": ["full_name"],

@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from starlette.datastructures import FormData
 
 from gateway.i18n import CATALOGUES
-from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
+from gateway.pages.filing.costs import costs_in
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, submit
 from tests.support.gateway.channels import visiting
@@ -96,13 +95,6 @@ def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -
     assert "20.50 yuan" in refused.text
     assert not rpc.of("cases.submit_joint_draft")
     assert submit(gateway).status_code == 303
-
-
-def test_previous_release_without_costs_does_not_count_as_a_change() -> None:
-    posted = FormData([(SHOWN, "card")])
-    assert have_changed({"costs": [part(ONCE, is_chosen=False)]}, posted)
-    assert not have_changed({"costs": [part(ONCE)]}, posted)
-    assert not have_changed({}, posted)
 
 
 def test_a_clerk_reads_the_fee_out() -> None:

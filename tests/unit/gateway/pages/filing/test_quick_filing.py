@@ -12,7 +12,7 @@ from gateway.pages.filing import quick_filing
 from onehall.contracts.errors import NotFound
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
-from tests.support.gateway.fakes import ID_NUMBER, NAME
+from tests.support.gateway.fakes import EMPTY_START, ID_NUMBER, NAME
 from tests.support.gateway.sessions import signed_in
 
 BIRTH = shipped().get("birth").description
@@ -40,7 +40,7 @@ def birth(account: dict[str, Any] = ACCOUNT, statuses: tuple[str, ...] = ("used"
         return {"id": KEY, "statuses": {CERTIFICATE["document"]: next(left)}}
 
     item = BIRTH | {"fetched": [CERTIFICATE]}
-    start = {"item": item, "drafts": [], "questions": [], "hindrances": [], "registers": [CERTIFICATE], "known": {}}
+    start = EMPTY_START | {"item": item, "registers": [CERTIFICATE], "known": {}}
     return fake_draft.answers | {
         "identity.get_known_facts": account,
         "identity.get_id_number": ID_NUMBER,

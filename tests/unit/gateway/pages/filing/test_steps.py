@@ -14,7 +14,7 @@ from onehall.contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled, answer, submit
 from tests.support.gateway.channels import at, session_of, visiting
-from tests.support.gateway.fakes import ITEM, documents_of
+from tests.support.gateway.fakes import EMPTY_START, ITEM, documents_of
 from tests.support.gateway.sessions import acting, signed_in
 
 translate = CATALOGUES["en"]
@@ -94,7 +94,7 @@ START = "/items/residence-permit/apply"
 
 def test_the_first_questions_come_at_once_and_leave_nothing_behind_before_they_are_answered() -> None:
     known = {"answers": APPLICANT, "sources": dict.fromkeys(APPLICANT, "account")}
-    start = {"item": PERMIT, "drafts": [], "questions": [], "hindrances": [], "known": known}
+    start = EMPTY_START | {"item": PERMIT, "known": known}
     draft = permit(APPLICANT)
     rpc, gateway = signed_in(draft.answers | {"cases.get_start": lambda *_: start})
     page = gateway.get(START, headers=EN).text

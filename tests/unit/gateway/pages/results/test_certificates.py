@@ -8,7 +8,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import NAME, FakeRpc, make_gateway_client
+from tests.support.gateway.fakes import EMPTY_START, NAME, FakeRpc, make_gateway_client
 from tests.support.gateway.results import NUMBER, RESULT
 from tests.support.gateway.sessions import signed_in
 
@@ -94,9 +94,11 @@ def test_failed_renewal_shows_the_reason(error, message_key) -> None:
 
 def start(*hindrances, value=None, source=None):
     questions = [{"field": DAY, "value": value, "source": source}]
-    return {"item": PERMIT, "drafts": [], "questions": questions, "hindrances": list(hindrances)} | {
-        "known": {"answers": {}, "sources": {}}
-    }
+    return (
+        EMPTY_START
+        | {"item": PERMIT, "questions": questions, "hindrances": list(hindrances)}
+        | {"known": {"answers": {}, "sources": {}}}
+    )
 
 
 def hindrance(reason, **more):
@@ -161,7 +163,7 @@ def test_a_certificate_opens_with_its_code_and_then_says_what_it_states(path) ->
 
 
 def test_something_has_changed_leads_to_a_service_or_else_to_a_message() -> None:
-    rpc, gateway = signed_in({"cases.get_certificate": CERTIFICATE})
+    rpc, gateway = signed_in({"cases.get_certificate": CERTIFICATE | {"amendments": []}})
     path = f"/certificates/{NUMBER}/changed"
     assert gateway.get(path).headers["location"].startswith("/messages/new?case=OH-1&text=")
     rpc.answers["cases.get_certificate"] = CERTIFICATE | {"amendments": [{"code": "new-address", "name": NAME}]}

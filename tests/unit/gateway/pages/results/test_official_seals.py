@@ -43,7 +43,7 @@ def test_whoever_may_download_the_result_gets_the_sealed_bytes() -> None:
     gateway = make_gateway_client(rpc)
     sealed = stored(gateway)
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed, "has_seal": True}
-    rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
+    rpc.answers["cases.download_sealed_result"] = PRINTED | {"number": "1-1", "sealed": sealed}
     for path in ("result?lang=zh-Hans", "result/sealed"):
         response = gateway.get(f"/api/v1/cases/OH-1/{path}", headers=bearer())
         assert (response.content, response.headers["content-type"]) == (SEALED, PDF)
@@ -56,13 +56,12 @@ def test_a_sealed_file_of_another_kind_is_given_out_as_it_is() -> None:
     gateway = make_gateway_client(rpc)
     sealed = stored(gateway, b"PK", "application/ofd")
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed}
-    rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
+    rpc.answers["cases.download_sealed_result"] = PRINTED | {"number": "1-1", "sealed": sealed}
     assert gateway.get("/api/v1/cases/OH-1/result?lang=zh-Hans", headers=bearer()).content.startswith(b"%PDF")
     response = gateway.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
     assert (response.content, response.headers["content-type"]) == (b"PK", "application/ofd")
     assert 'filename="1-1-zh-Hans.ofd"' in response.headers["content-disposition"]
-    rpc.answers["cases.download_sealed_result"] |= {name: PRINTED[name] for name in ("form", "name", "fields")}
-    assert name_of(gateway.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())) == "居住证申领-张晓兰.ofd"
+    assert name_of(response) == "居住证申领-张晓兰.ofd"
 
 
 @pytest.mark.parametrize(

@@ -53,10 +53,3 @@ def test_error_page_defers_the_banner_to_the_next_page() -> None:
 def test_no_banner_without_a_bounce() -> None:
     gateway, _ = visiting(unreachable=None)
     assert LINK not in gateway.get("/account/").text
-
-
-def test_session_from_the_previous_release_without_the_field_works() -> None:
-    rpc = FakeRpc({"identity.get_web_session": web_session()})
-    gateway = make_gateway_client(rpc)
-    gateway.cookies.set("onehall_web", "secret")
-    assert gateway.get("/account/").status_code == 200
