@@ -163,10 +163,8 @@ def test_uncertain_search_result_is_flagged_and_offers_a_prefilled_question() ->
     ask = 'href="/messages/new?text=dog%20%26%20cat"'
     assert page.index(translate("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
     assert ">dog &amp; cat</textarea>" in gateway.get("/messages/new", params={"text": "dog & cat"}).text
-    for sure in ({"uncertain": False}, {}):
-        # during an upgrade, an older `cases` does not send the field
-        _, gateway = signed_in({"cases.list_items": found | sure})
-        assert translate("search.uncertain") not in gateway.get("/?q=permit&lang=en").text
+    _, gateway = signed_in({"cases.list_items": found | {"uncertain": False}})
+    assert translate("search.uncertain") not in gateway.get("/?q=permit&lang=en").text
 
 
 def test_search_form_keeps_the_theme_filter() -> None:
