@@ -34,9 +34,9 @@ _SET_STATEMENT_TIMEOUT = "SET LOCAL statement_timeout = '20min'"
 _FILL = text(
     """
     INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, score, channel, rated_at,
-        sequence, counted)
+        sequence)
     SELECT 'case-' || n, 'item-' || n % 20, 'department-' || n % 5, '511602', 'public-service', 'applicant-' || n / 8,
-        at, 5 - n / 7 % 7 % 5, (ARRAY['web', 'app', 'hall', 'kiosk'])[1 + n / 20 % 4], at, 2, 2
+        at, 5 - n / 7 % 7 % 5, (ARRAY['web', 'app', 'hall', 'kiosk'])[1 + n / 20 % 4], at, 2
     FROM generate_series(1, :count) AS n
     CROSS JOIN LATERAL (SELECT date_trunc('month', now()) - n / 80 % 12 * interval '1 month' AS at) AS placed
     """

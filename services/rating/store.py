@@ -52,11 +52,11 @@ ratings = Table(
     Column("by_default_at", DateTime(timezone=True)),
 )
 
-# `counted` tells the database that this version counts the row in the public statistics (migration 0007).
+# Version skew with 0.5: it still writes the column `ratings.counted`, which nothing reads. Drop the column afterwards.
 _INVITE = text(
     """
-    INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, sequence, counted)
-    VALUES (:number, :item, :department, :region, :kind, :applicant, :at, 1, 1)
+    INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, sequence)
+    VALUES (:number, :item, :department, :region, :kind, :applicant, :at, 1)
     ON CONFLICT (number) DO NOTHING
     RETURNING sequence
     """
@@ -65,17 +65,16 @@ _INVITE = text(
 _RATE = text(
     """
     INSERT INTO ratings (
-        number, item, department, region, kind, applicant, score, comment, channel, rated_at, sequence, counted
+        number, item, department, region, kind, applicant, score, comment, channel, rated_at, sequence
     ) VALUES (
-        :number, :item, :department, :region, :kind, :applicant, :score, :comment, :channel, :at, 1, 1
+        :number, :item, :department, :region, :kind, :applicant, :score, :comment, :channel, :at, 1
     )
     ON CONFLICT (number) DO UPDATE SET
         score = excluded.score,
         comment = excluded.comment,
         channel = excluded.channel,
         rated_at = excluded.rated_at,
-        sequence = ratings.sequence + 1,
-        counted = ratings.sequence + 1
+        sequence = ratings.sequence + 1
     WHERE ratings.score IS NULL AND NOT ratings.is_anonymous
     RETURNING sequence
     """

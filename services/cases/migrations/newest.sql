@@ -32,16 +32,6 @@ CREATE FUNCTION drop_partner_delivery() RETURNS trigger
             RETURN NEW;
         END $$;
 
-CREATE FUNCTION drop_partner_keys() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$ BEGIN
-            NEW.other_keys := nullif(ARRAY(
-        SELECT key FROM unnest(NEW.other_keys) AS key
-        WHERE split_part(key, '.', 3) NOT IN (SELECT partner FROM filing_agreements)
-    ), ARRAY[]::text[]);
-            RETURN NEW;
-        END $$;
-
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -99,13 +89,6 @@ CREATE FUNCTION recheck_evidence() RETURNS trigger
             INSERT INTO evidence_to_recheck (number)
             SELECT NEW.number WHERE EXISTS (SELECT FROM evidence WHERE number = NEW.number AND content IS NOT NULL)
             ON CONFLICT (number) DO UPDATE SET doubted_at = NULL, sequence = NULL;
-            RETURN NULL;
-        END $$;
-
-CREATE FUNCTION recount_limits() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$ BEGIN
-            INSERT INTO schedule (name, key, due_at, next_at, data) SELECT 'case-recount', NEW.number, now(), now(), '{}' ON CONFLICT DO NOTHING;
             RETURN NULL;
         END $$;
 
@@ -880,24 +863,6 @@ CREATE TABLE recently (
     until timestamp with time zone NOT NULL
 );
 
-CREATE TABLE region_figures (
-    department text NOT NULL,
-    month date NOT NULL,
-    region text NOT NULL,
-    item text NOT NULL,
-    channel text NOT NULL,
-    event text NOT NULL,
-    days smallint NOT NULL,
-    kept smallint NOT NULL,
-    count integer NOT NULL
-);
-
-CREATE TABLE region_figures_counted (
-    id boolean DEFAULT true NOT NULL,
-    "position" bigint NOT NULL,
-    CONSTRAINT region_figures_counted_id_check CHECK (id)
-);
-
 CREATE TABLE registries (
     name text NOT NULL,
     owner text NOT NULL,
@@ -1259,7 +1224,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0101');
+INSERT INTO alembic_version VALUES ('0102');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1276,8 +1241,6 @@ INSERT INTO findings_counted VALUES (true, 0, '99');
 INSERT INTO history VALUES (0);
 
 INSERT INTO open_figures_counted VALUES (true, '-infinity');
-
-INSERT INTO region_figures_counted VALUES (true, 0);
 
 ALTER TABLE ONLY abandoned_seals
     ADD CONSTRAINT abandoned_seals_pkey PRIMARY KEY (id);
@@ -1509,12 +1472,6 @@ ALTER TABLE ONLY rate_limits
 
 ALTER TABLE ONLY recently
     ADD CONSTRAINT recently_pkey PRIMARY KEY (key);
-
-ALTER TABLE ONLY region_figures_counted
-    ADD CONSTRAINT region_figures_counted_pkey PRIMARY KEY (id);
-
-ALTER TABLE ONLY region_figures
-    ADD CONSTRAINT region_figures_pkey PRIMARY KEY (department, month, region, item, channel, event, days, kept) INCLUDE (count);
 
 ALTER TABLE ONLY registries
     ADD CONSTRAINT registries_pkey PRIMARY KEY (name);
@@ -1819,13 +1776,9 @@ CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE
 
 CREATE TRIGGER recheck_evidence AFTER UPDATE OF form ON cases FOR EACH ROW WHEN ((old.form IS DISTINCT FROM new.form)) EXECUTE FUNCTION recheck_evidence();
 
-CREATE TRIGGER recount_limits AFTER UPDATE OF clock_from, status ON cases FOR EACH ROW WHEN (((new.due_on IS NOT NULL) AND (((new.status = 'provisionally_accepted'::text) AND (new.clock_from IS NOT NULL)) OR ((new.status = 'accepted'::text) AND (new.clock_from IS NULL)) OR ((new.status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (new.due_on = new.clock_from))))) EXECUTE FUNCTION recount_limits();
-
 CREATE TRIGGER wake AFTER UPDATE ON catalogue_revision FOR EACH STATEMENT EXECUTE FUNCTION wake();
 
 CREATE TRIGGER wake AFTER INSERT ON registry_questions FOR EACH STATEMENT EXECUTE FUNCTION wake();
-
-CREATE TRIGGER withhold_ratings BEFORE INSERT ON outbox FOR EACH ROW WHEN (((new.other_keys IS NOT NULL) AND (new.routing_key ~ '^case\.(rated|rating-changed|rectification-[a-z-]+)(\.|$)'::text))) EXECUTE FUNCTION drop_partner_keys();
 
 CREATE TRIGGER withhold_ratings BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN ((new.type ~ '^case\.(rated|rating-changed|rectification-[a-z-]+)(\.|$)'::text)) EXECUTE FUNCTION drop_partner_delivery();
 

@@ -1,38 +1,5 @@
 SET LOCAL check_function_bodies = false;
 
-CREATE FUNCTION count_rating() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-BEGIN
-    IF TG_OP = 'INSERT' THEN
-        INSERT INTO figures AS known (month, department, region, item, served)
-        VALUES (
-            date_trunc('month', coalesce(NEW.invited_at, NEW.rated_at) AT TIME ZONE 'Asia/Shanghai'),
-            NEW.department, NEW.region, NEW.item, 1
-        )
-        ON CONFLICT (month, department, region, item, hall, "window", channel, is_anonymous)
-        DO UPDATE SET served = known.served + 1;
-    END IF;
-    IF NEW.score IS NOT NULL THEN
-        INSERT INTO figures AS known (
-            month, department, region, item, channel, score_1, score_2, score_3, score_4, score_5
-        ) VALUES (
-            date_trunc('month', NEW.rated_at AT TIME ZONE 'Asia/Shanghai'),
-            NEW.department, NEW.region, NEW.item, coalesce(NEW.channel, ''),
-            (NEW.score = 1)::int, (NEW.score = 2)::int, (NEW.score = 3)::int, (NEW.score = 4)::int, (NEW.score = 5)::int
-        )
-        ON CONFLICT (month, department, region, item, hall, "window", channel, is_anonymous)
-        DO UPDATE SET
-            score_1 = known.score_1 + excluded.score_1,
-            score_2 = known.score_2 + excluded.score_2,
-            score_3 = known.score_3 + excluded.score_3,
-            score_4 = known.score_4 + excluded.score_4,
-            score_5 = known.score_5 + excluded.score_5;
-    END IF;
-    RETURN NULL;
-END
-$$;
-
 CREATE FUNCTION detach_former_ratings() RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -193,18 +160,6 @@ BEGIN
         END;
     END LOOP;
     RAISE lock_not_available USING MESSAGE = 'cannot lock the tables of ratings: other processes always use them';
-END
-$$;
-
-CREATE FUNCTION name_asker() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-BEGIN
-    SELECT applicant INTO NEW.asker FROM (
-        SELECT applicant FROM encounters WHERE number = NEW.number
-        UNION ALL SELECT applicant FROM ratings WHERE number = NEW.number
-    ) AS known LIMIT 1;
-    RETURN NEW;
 END
 $$;
 
@@ -745,7 +700,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0023');
+INSERT INTO alembic_version VALUES ('0024');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -939,12 +894,6 @@ CREATE INDEX schedule_overdue ON schedule USING btree (name, due_at);
 CREATE INDEX waiting_ratings_burst ON waiting_ratings USING btree (place, burst) WHERE (burst IS NOT NULL);
 
 CREATE INDEX waiting_ratings_until ON waiting_ratings USING btree (until);
-
-CREATE TRIGGER count_new_case AFTER INSERT ON ratings FOR EACH ROW WHEN ((new.counted IS DISTINCT FROM new.sequence)) EXECUTE FUNCTION count_rating();
-
-CREATE TRIGGER count_new_score AFTER UPDATE ON ratings FOR EACH ROW WHEN (((old.score IS NULL) AND (new.score IS NOT NULL) AND (new.counted IS DISTINCT FROM new.sequence))) EXECUTE FUNCTION count_rating();
-
-CREATE TRIGGER name_asker BEFORE INSERT OR UPDATE ON matters FOR EACH ROW WHEN (((new.kind = 'rectification'::text) AND (new.number IS NOT NULL) AND (new.asker IS NULL))) EXECUTE FUNCTION name_asker();
 
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
 

@@ -89,14 +89,11 @@ def test_it_moves_with_the_case_to_another_account_of_the_person(case):
     assert read(case, account)["score"] == 1
 
 
-def test_migration_backfills_authors_also_for_writes_of_old_replicas(case):
+def test_migration_backfills_authors(case):
     case.rate(CLOSED, 1, ANONYMOUS, is_by_code=True)
     forget = text("UPDATE matters SET asker = NULL WHERE number = :number")
     with case.database.transaction() as session:
-        session.execute(text("DROP TRIGGER name_asker ON matters; DROP FUNCTION name_asker"))
         session.execute(forget, {"number": case.number})
         session.connection.cursor().execute(MIGRATION.read_text())
-    assert read(case, case.citizen)["score"] == 1
-    with case.database.transaction() as session:
-        session.execute(forget, {"number": case.number})
+        session.execute(text("DROP FUNCTION name_asker CASCADE"))
     assert read(case, case.citizen)["score"] == 1

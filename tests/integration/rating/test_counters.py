@@ -172,23 +172,6 @@ def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_dat
     assert counted("month", "hall", "channel") == {(april, "", "app"): {"score_5": 1}}
 
 
-def test_writes_of_the_previous_version_are_counted(rating_database, department, counted):
-    insert = """
-        INSERT INTO ratings (number, item, department, region, kind, applicant, {more}, sequence)
-        VALUES (:number, :item, :department, :region, :kind, :applicant, {values}, 1)
-    """
-    (_, invited), (_, rated) = case_of(department), case_of(department)
-    with rating_database.transaction() as session:
-        session.execute(text(insert.format(more="invited_at", values=":at")), invited | {"at": NOW})
-        score = "UPDATE ratings SET score = 1, channel = 'web', rated_at = :at, sequence = 2 WHERE number = :number"
-        session.execute(text(score), {"number": invited["number"], "at": NOW})
-        session.execute(
-            text(insert.format(more="score, channel, rated_at", values="5, 'app', :at")), rated | {"at": NOW}
-        )
-    assert counted("channel") == {("",): {"served": 2}, ("web",): {"score_1": 1}, ("app",): {"score_5": 1}}
-    assert {month for (month,) in counted("month")} == {date(2026, 4, 1)}
-
-
 def test_the_migration_counts_what_is_stored(old_database):
     stored = """
         INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, score, channel, rated_at,

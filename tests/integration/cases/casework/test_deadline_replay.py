@@ -36,7 +36,7 @@ def at(day, hour=10):
 
 
 class Office:
-    """A department during an upgrade. `save_as_previous_release` saves a case as the previous release does."""
+    """A department with cases of release 0.3."""
 
     def __init__(self, database):
         self.database = database
@@ -54,7 +54,7 @@ class Office:
         with self.at(now, actor) as tx:
             return case_actions.act_on_case(tx, number, action, note="because", details=details, versions="*")
 
-    def save_as_previous_release(self, number, **fields):
+    def save_as_release_0_3(self, number, **fields):
         assignments = ", ".join(f"{name} = :{name}" for name in fields)
         with self.database.transaction() as session:
             session.execute(text(f"UPDATE cases SET {assignments} WHERE number = :number"), fields | {"number": number})  # noqa: S608
@@ -85,14 +85,14 @@ class Office:
         number = self.file()
         self.act(number, CLERK, "request_correction", at(3))
         self.act(number, CITIZEN, "correct", at(5, 23))
-        self.save_as_previous_release(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
+        self.save_as_release_0_3(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
         return number
 
     def without_photo(self):
         """Return a case that waits for a photo since Monday. It was escalated on Friday."""
         number = self.file()
         self.act(number, OFFICER, "accept_provisionally", at(2), **PHOTO)
-        self.save_as_previous_release(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
+        self.save_as_release_0_3(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
         return number
 
 
@@ -108,8 +108,8 @@ def new_database(servers, monkeypatch, tmp_path):
 def migrate_again(database):
     """Run the migration as if everything had been stored before it."""
     with database.transaction() as session, Operations.context(MigrationContext.configure(session)):
-        MIGRATION.downgrade()
         MIGRATION.upgrade()
+        session.execute(text("DROP FUNCTION recount_limits CASCADE"))
 
 
 def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
@@ -123,17 +123,3 @@ def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
     assert office.due(untouched) == before
     assert [office.moved(number) for number in (corrected, provisional, untouched)] == [1, 0, 0]
     assert office.act(provisional, COUNTER, "supply", at(16), seen=["photo"])["due"]["on"] == "2026-03-19"
-
-
-def test_deadlines_saved_by_the_previous_release_are_recalculated(cases_database):
-    office = Office(cases_database)
-    office.recount(at(2))
-    corrected, provisional = office.corrected_in_the_evening(), office.without_photo()
-    supplied = office.file()
-    office.act(supplied, OFFICER, "accept_provisionally", at(2), **PHOTO)
-    office.act(supplied, COUNTER, "supply", at(16), seen=["photo"])
-    # the previous release does not start the clock, because it has never stopped it
-    office.save_as_previous_release(supplied, clock_from=None, due_on=THURSDAY)
-    assert office.recount(at(16)) == {corrected, provisional, supplied}
-    assert [office.due(number) for number in (provisional, supplied)] == [("stopped", None), ("running", "2026-03-19")]
-    assert office.recount(at(16)) == set()

@@ -338,10 +338,10 @@ def test_a_subscription_loses_ratings_when_its_owner_becomes_a_partner(town: Tow
 def test_ratings_that_release_0_4_has_routed_to_a_partner_are_not_sent(
     town: Town, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its events are in the history and wait for webhooks, and its replicas add more during the upgrade."""
+    """Its events are in the history and wait for webhooks, as rows or still in their queues."""
     monkeypatch.setattr("services.cases.rules.workflow.case.tells_opinion", lambda _: False)
     own = town.bank.post("/subscriptions", name="own", filter={"departments": [town.partner]})["id"]
-    stored, during = (refused_case(town)[1]["number"] for _ in range(2))
+    stored = refused_case(town)[1]["number"]
     migration = import_module("services.cases.migrations.versions.0082_no_ratings_for_partners")
     deliver = text(
         "INSERT INTO webhook_deliveries (subscription, event_id, replay, type, subject, sequence, body, created_at,"
@@ -355,7 +355,8 @@ def test_ratings_that_release_0_4_has_routed_to_a_partner_are_not_sent(
             with Operations.context(context), context.begin_transaction():
                 step()
 
-    run(migration.downgrade)
+    with town.database.transaction() as session:
+        session.execute(text("DROP FUNCTION drop_partner_delivery CASCADE"))
     try:
         town.rate_badly(stored)
         with town.database.transaction() as session:
@@ -365,8 +366,9 @@ def test_ratings_that_release_0_4_has_routed_to_a_partner_are_not_sent(
         assert "case.rated" in town.routed(stored, "own")
     finally:
         run(migration.upgrade)
-    town.rate_badly(during)
-    assert [town.routed(number, "own")[-1] for number in (stored, during)] == ["case.closed"] * 2
+        with town.database.transaction() as session:
+            session.execute(text("DROP FUNCTION drop_partner_keys CASCADE"))
+    assert town.routed(stored, "own")[-1] == "case.closed"
     with town.database.transaction() as session:
         session.execute(deliver, {"own": own, "type": "case.rectification-opened", "has_turn": False})
         waiting = text("SELECT type, next_attempt_at IS NOT NULL FROM webhook_deliveries WHERE subscription = :own")
