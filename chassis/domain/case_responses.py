@@ -13,6 +13,7 @@ from typing import Any, NotRequired, TypedDict
 
 from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy
+from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 
 
 class DueView(TypedDict):
@@ -220,6 +221,7 @@ class StepRecordView(TypedDict):
     removable: list[str]
     may_change: bool
     is_incomplete: bool
+    answers_since: NotRequired[AnswersSince | None]
 
 
 class StepRecordList(TypedDict):
@@ -297,6 +299,7 @@ class CaseFile(StaffFields):
     steps: NotRequired[StepsView]
     questions: NotRequired[QuestionThread]
     opinions: NotRequired[list[dict[str, Any]]]
+    answer_changes: NotRequired[list[AnswerChange]]
     moves_files: NotRequired[bool]
     undoable: NotRequired[int]
     declaration_check: NotRequired[dict[str, Any]]

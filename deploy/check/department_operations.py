@@ -45,7 +45,7 @@ OTHERS: Final = frozenset(
         ),
         *("upload_result_file", "remove_result_file", "download_result_file"),
         *("list_case_questions", "ask_applicant", "answer_case_question"),
-        *("list_step_records", "save_step_record", "upload_step_file"),
+        *("list_step_records", "save_step_record", "upload_step_file", "list_answer_changes"),
         *("list_evidence", "list_requests", "get_request", "answer"),
     }
 )

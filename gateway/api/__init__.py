@@ -4,7 +4,7 @@ authentication, is directly in this folder."""
 from gateway.api.account import access_log, companies, inbox, mandates
 from gateway.api.bulletins import bulletins
 from gateway.api.cases import cases, notification_status, progress
-from gateway.api.casework import applicant_questions, notes, second_officer_confirmation, step_records
+from gateway.api.casework import answer_changes, applicant_questions, notes, second_officer_confirmation, step_records
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
 from gateway.api.documents import declarations, documents, evidence, resumable_uploads
@@ -26,6 +26,7 @@ ROUTERS = tuple(
         notes,
         applicant_questions,
         step_records,
+        answer_changes,
         progress,
         joint_cases,
         results,

@@ -116,7 +116,8 @@ class Sealer:
     async def _withdraw(self, task: dict[str, Any]) -> None:
         with dependency_health.timed(dependency_health.SEALS, NoAnswer):
             await self._request(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
-        await in_thread(self._store.remove, task["id"])
+        if not task.get("keeps_file"):
+            await in_thread(self._store.remove, task["id"])
         await self._rpc.by(SYSTEM).call(cases.save_withdrawn_seal, task["id"])
 
     async def _request(self, request: Any) -> Any:

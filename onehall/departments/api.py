@@ -738,12 +738,12 @@ class CaseAction(TypedDict):
     the applicant for the photo that the certificate shows"""
     note: NotRequired[str | None]
     """the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`, `transfer`,
-    `return_papers` and `reopen`, with `request_correction` without `missing`, and with `suspend` without
-    `appointment`"""
+    `return_papers`, `return_to_step` and `reopen`, with `request_correction` without `missing`, and with
+    `suspend` without `appointment`"""
     form: NotRequired[dict[str, Any] | None]
     missing: NotRequired[list[MissingThing] | None]
     """with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A second
-    request for a correction can only name things from the first"""
+    request for a correction can only name things from the first, and answers changed unasked"""
     until: NotRequired[str | None]
     """with `request_correction` and `accept_provisionally`: the last day on which the applicant can answer"""
     reason: NotRequired[str | None]
@@ -752,7 +752,8 @@ class CaseAction(TypedDict):
     """with `suspend` for an `inspection`, a `hearing`, an `expert-review` or an `appraisal`: the applicant is
     told, and reminded the day before"""
     to: NotRequired[str | None]
-    """with `delegate` or `transfer` a department, with `assign` an account, with `finish_step` a step"""
+    """with `delegate` or `transfer` a department, with `assign` an account, with `finish_step` or
+    `return_to_step` a step"""
     region: NotRequired[str | None]
     """with `transfer`: the region (GB/T 2260), if it is another one"""
     papers: NotRequired[list[PassedPaper] | None]
@@ -878,6 +879,15 @@ class ApplicantAnswer(TypedDict):
     case the answer is 403"""
 
 
+class AnswersSince(TypedDict):
+    """Whether the applicant's answers are still those that a record was about."""
+
+    outcome: Literal["same", "changed", "unknown"]
+    """`unknown`: a later correction was not recorded, so more may have changed"""
+    changed: list[str]
+    """the fields and cells that are known to have changed"""
+
+
 class StepRecord(TypedDict):
     """The answers and files of one pass through a step."""
 
@@ -888,6 +898,8 @@ class StepRecord(TypedDict):
     author_name: str | None
     """the colleague's name, if it is somebody of your own department"""
     files: list[File]
+    answers_since: NotRequired[AnswersSince | None]
+    """null while the record is empty"""
     may_change: bool
     is_incomplete: bool
     """the case is in this step, which cannot end yet for lack of these"""
@@ -906,6 +918,26 @@ class StepAnswers(TypedDict):
     """for a department's own system (scope `cases:work`), which has to send it: the official who has done this
     there. The system may then do what an officer may, on the cases that are assigned to it. For any other
     case the answer is 403"""
+
+
+class AnswerChange(TypedDict):
+    """A correction that has changed answers, or may have."""
+
+    sequence: int | None
+    """its entry in the history; null while a part of a joint case waited"""
+    at: str
+    event: str
+    changed: list[str] | None
+    """the changed fields and cells; null if that was not recorded"""
+    unrequested: list[str] | None
+    """those of them that staff had not named in their request"""
+    before: dict[str, Any] | None
+    """the whole form; null if it was not recorded or its key is lost"""
+    after: dict[str, Any] | None
+
+
+class AnswerChanges(TypedDict):
+    items: list[AnswerChange]
 
 
 class StatedField(TypedDict):
@@ -1529,6 +1561,10 @@ class Api(Caller):
             content,
             fields={"official_id": official_id, "official_name": official_name},
         )
+
+    def list_answer_changes(self, number: str, *, purpose: str | None = None) -> AnswerChanges:
+        """Read the answers before and after each correction, the oldest first. Look at them before you decide."""
+        return self.request("GET", f"/cases/{_part(number)}/answer-changes", query={"purpose": purpose})
 
     def download_result(
         self, number: str, *, lang: Literal["zh-Hans", "zh-Hant", "en"] | None = None, purpose: str | None = None

@@ -6,12 +6,13 @@ from typing import Any, Final
 
 from sqlalchemy import select
 
-from chassis.domain.case_responses import HistoryEntry
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.queue_tickets import OwnTicket
 from services.cases.core import store
+from services.cases.core.form_versions import queries as form_versions
+from services.cases.core.form_versions.store import load_for_parts
 from services.cases.core.joint_parts import store as joint
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view
@@ -23,6 +24,7 @@ from services.cases.hall_queue import retention as tickets
 from services.cases.lists.my_cases import store as overview
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
 
 MAX_WAITING: Final = 500
 
@@ -46,10 +48,14 @@ def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
     Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
-    return [
-        dict(row._mapping, item_name=tx.catalogue.name_of(row.item))
-        for row in joint.list_held(tx.session, tx.actor.subject, MAX_WAITING)
-    ]
+    rows = joint.list_held(tx.session, tx.actor.subject, MAX_WAITING)
+    corrections = load_for_parts(tx.session, tx.ciphers.form_versions, {row.joint for row in rows})
+    parts = []
+    for row in rows:
+        own = corrections.get((row.joint, row.item))
+        changes = form_versions.describe_for_part(tx, tx.item(row.item, row.item_version), own) if own else []
+        parts.append(dict(row._mapping, item_name=tx.catalogue.name_of(row.item), answer_changes=changes))
+    return parts
 
 
 def get_own_tickets(tx: Transaction) -> list[OwnTicket]:
@@ -90,13 +96,18 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
         row.number: row.form
         for row in tx.session.execute(select(cases.number, cases.form).where(cases.number.in_(numbers)))
     }
-    entries: dict[str, list[HistoryEntry]] = {number: [] for number in numbers}
+    entries: dict[str, list[Any]] = {number: [] for number in numbers}
     lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
     for entry in tx.session.execute(lines):
-        entries[entry.number].append(entry_view(entry))
-    return page(
-        rows,
-        size,
-        key=lambda case: case.number,
-        view=lambda case: case_view(case, tx.catalogue) | {"form": forms[case.number], "history": entries[case.number]},
-    )
+        entries[entry.number].append(entry)
+    changes = form_versions.list_for_cases(tx, rows[:size], entries)
+
+    def view(case: Case) -> dict[str, Any]:
+        return {
+            **case_view(case, tx.catalogue),
+            "form": forms[case.number],
+            "answer_changes": changes[case.number],
+            "history": [entry_view(entry) for entry in entries[case.number]],
+        }
+
+    return page(rows, size, key=lambda case: case.number, view=view)

@@ -97,6 +97,7 @@ routes:
   POST /api/v1/cases/{number}/questions: {names: case, may: clerk officers system, sends: {text: ""}}
   POST /api/v1/cases/{number}/answer: {names: case, may: applicant clerks officers system, sends: {text: ""}}
   POST /api/v1/cases/{number}/answer/photos: {names: case, may: applicant, sends: {file: scan.txt}}
+  GET /api/v1/cases/{number}/answer-changes: {names: case}
   GET /api/v1/cases/{number}/steps: {names: case}
   PUT /api/v1/cases/{number}/steps/{step}/record: {names: case, may: applicant clerk officers system, sends: {form: {}}}
   POST /api/v1/cases/{number}/steps/{step}/files: {names: case, may: applicant clerk officers system, sends: {file: scan.txt}}

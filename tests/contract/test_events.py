@@ -54,6 +54,7 @@ EXAMPLE = {
     "called_off": "2026-12-01",
     "step": "examine",
     "next_step": "sign",
+    "direction": "-",
     "giver": "civil-affairs",
     "taker": "market-regulation",
     "way": "counter",

@@ -117,15 +117,15 @@ class CaseAction(Body):
     note: Note | None = Field(
         default=None,
         description="the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`,"
-        " `transfer`, `return_papers` and `reopen`, with `request_correction` without `missing`, and with `suspend`"
-        " without `appointment`",
+        " `transfer`, `return_papers`, `return_to_step` and `reopen`, with `request_correction` without `missing`,"
+        " and with `suspend` without `appointment`",
     )
     form: Form | None = None
     missing: list[MissingThing] | None = Field(
         default=None,
         max_length=50,
         description="with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A"
-        " second request for a correction can only name things from the first",
+        " second request for a correction can only name things from the first, and answers changed unasked",
     )
     until: Day | None = Field(
         default=None,
@@ -143,7 +143,8 @@ class CaseAction(Body):
     )
     to: Code | None = Field(
         default=None,
-        description="with `delegate` or `transfer` a department, with `assign` an account, with `finish_step` a step",
+        description="with `delegate` or `transfer` a department, with `assign` an account, with `finish_step` or"
+        " `return_to_step` a step",
     )
     region: Code | None = Field(
         default=None, description="with `transfer`: the region (GB/T 2260), if it is another one"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
+from typing import Any, Literal
 
 from fastapi import Request
 from pydantic import BaseModel, Field
@@ -31,6 +31,15 @@ class StepAnswers(Body):
     official: Official | None = Field(default=None, description=OFFICIAL)
 
 
+class AnswersSince(BaseModel):
+    """Whether the applicant's answers are still those that a record was about."""
+
+    outcome: Literal["same", "changed", "unknown"] = Field(
+        description="`unknown`: a later correction was not recorded, so more may have changed"
+    )
+    changed: list[str] = Field(description="the fields and cells that are known to have changed")
+
+
 class StepRecord(BaseModel):
     """The answers and files of one pass through a step."""
 
@@ -40,6 +49,7 @@ class StepRecord(BaseModel):
     saved_at: datetime | None
     author_name: str | None = Field(description="the colleague's name, if it is somebody of your own department")
     files: list[File]
+    answers_since: AnswersSince | None = Field(default=None, description="null while the record is empty")
     may_change: bool
     is_incomplete: bool = Field(description="the case is in this step, which cannot end yet for lack of these")
 

@@ -38,7 +38,7 @@ PLAIN: Final = (
 """The actions for which the page has no field except a note."""
 
 WITH_FIELDS: Final = (
-    *("accept_provisionally", "finish_step", "suspend", "deliver", "assign", "delegate"),
+    *("accept_provisionally", "finish_step", "return_to_step", "suspend", "deliver", "assign", "delegate"),
     *("transfer", "pass_on", "return_papers"),
 )
 _MISSING: Final = ("request_correction", "accept_provisionally")
@@ -54,6 +54,7 @@ _ONE: Final = {
     "assign": "to",
     "delegate": "to",
     "finish_step": "to",
+    "return_to_step": "to",
     "transfer": "to",
 }
 
@@ -351,7 +352,7 @@ def _answers(name: str, given: list[Any], item: dict[str, Any], translate: Catal
         return [(each["subject"], _colleague(each, translate)) for each in given]
     if name == "transfer":
         return [(f"{each['department']} {each['region']}", _office(each, translate)) for each in given]
-    if name == "finish_step":
+    if name in ("finish_step", "return_to_step"):
         steps = {step["code"]: translate.pick(step["name"]) for step in item.get("steps", ())}
         return [(code, steps.get(code, code)) for code in given]
     family = {"suspend": "suspension", "deliver": "delivered-by", "delegate": "department"}.get(name)

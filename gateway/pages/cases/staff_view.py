@@ -14,6 +14,7 @@ from chassis.domain.case_responses import CaseFile
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
+    answer_changes,
     approval_fields,
     certificate_conflict,
     filed_by,
@@ -45,6 +46,7 @@ class Answer:
     """An answer in the form of the case, as staff see it. `ask` is the checkbox with which they request a correction of
     this answer."""
 
+    key: str
     label: str
     value: str
     is_different: bool
@@ -138,6 +140,9 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "steps": workflow_steps.steps_of(file, page.translate),
         "current_step": workflow_steps.current_of(file, page.translate),
         "finished_in": partial(workflow_steps.finished_in, file, page.translate),
+        "returned_to": partial(workflow_steps.returned_to, file, page.translate),
+        "step_return": workflow_steps.find_return(file),
+        "changes": answer_changes.describe_changes(file, page.translate),
         "notes": file["notes"],
         "result": file["result"],
         "assigned": file["assigned"],
@@ -227,7 +232,7 @@ def _rows(
     others: list[Answer] = []
     for field in form.answered if form else ():
         value = form.answer(field, masked=False) if form else ""
-        answer = Answer(field.label, value, field.name in differing, can_be_asked.get(field.name))
+        answer = Answer(field.name, field.label, value, field.name in differing, can_be_asked.get(field.name))
         if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
             beside.get(document, others).append(answer)
         elif row_of(field.name) in of_rows:
@@ -257,7 +262,7 @@ def _tables(form: FilledForm | None, rows: Sequence[Row], correction: Correction
             tables[group].columns[column] = cell.own_label
         if cell.is_asked:
             ask = correction.fields.get(cell.name) if correction and cell.name not in placed else None
-            answer = Answer(cell.label, form.answer(cell, masked=False), is_different=False, ask=ask)
+            answer = Answer(cell.name, cell.label, form.answer(cell, masked=False), is_different=False, ask=ask)
             tables[group].rows.setdefault(cell.row_title, {})[column] = answer
     return list(tables.values())
 

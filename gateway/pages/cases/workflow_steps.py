@@ -9,8 +9,10 @@ from typing import Any, Final
 from chassis.domain.case_responses import CaseFile, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.documents.attachments import OPEN
+from gateway.web.appointment_text import event_of
 
 FINISHED: Final = "case.step-finished"
+_RETURNED: Final = "case.step-returned"
 _ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED)
 
 
@@ -36,7 +38,20 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
 
 def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
     """Return the name of the step that this entry of the history has finished, or an empty string."""
-    return _name_of((entry.get("details") or {}).get("step"), file, translate) if entry["event"] == FINISHED else ""
+    return _name_of((entry.get("details") or {}).get("step"), file, translate) if event_of(entry) == FINISHED else ""
+
+
+def returned_to(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
+    """Return the name of the step to which this entry has returned the case, or an empty string."""
+    return _name_of(entry["details"]["next_step"], file, translate) if event_of(entry) == _RETURNED else ""
+
+
+def find_return(file: CaseFile) -> HistoryEntry | None:
+    """Return the entry by which an open case came to its current step, if that was a return."""
+    entries = [entry for entry in file["history"] if entry["event"] in _ENTERING]
+    if entries and event_of(entries[-1]) == _RETURNED and file["case"]["status"] in OPEN:
+        return entries[-1]
+    return None
 
 
 def instructions_of(file: CaseFile) -> str:

@@ -10,12 +10,16 @@ from onehall.contracts.events.cases import CaseEvent
 
 @dataclass(frozen=True, slots=True)
 class CaseStepFinished(CaseEvent):
-    """The case finished one step of its procedure and began the next one."""
+    """The case left one step of its procedure and began the next one.
+
+    `direction` is `back` if an officer has returned the case to an earlier step, so that `step` is not done.
+    """
 
     type = "case.step-finished"
 
     step: str
     next_step: str
+    direction: str = "-"
 
 
 class CaseAssigned(CaseEvent):

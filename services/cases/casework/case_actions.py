@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from chassis.db import feature_gates
 from chassis.domain.case_responses import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from services.cases.casework import dependent_parts
@@ -15,7 +16,7 @@ from services.cases.casework.step_records.commands import require_record
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region import counter_filing_check as cross_region
 from services.cases.core import handler_id_masking, store
-from services.cases.core.duplicate_claims.commands import save_corrected
+from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import (
     applicant_step_reminders,
     applicant_version_conflicts,
@@ -43,7 +44,16 @@ from services.cases.documents.results import store as result_store
 from services.cases.documents.results.domain import REVOKED
 from services.cases.documents.results.granted_fields import require_granted
 from services.cases.rules import validation
-from services.cases.rules.workflow import action_context, action_details, actions, requested_rows, states
+from services.cases.rules.workflow import (
+    action_context,
+    action_details,
+    actions,
+    answer_changes,
+    correction_history,
+    requested_rows,
+    states,
+    step_returns,
+)
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.permissions import Versions
 from services.cases.rules.workflow.states import COUNTER
@@ -76,6 +86,7 @@ def act_on_case(
     answers = _answers_with_rows(
         tx, item, case, form if action in states.ACTIONS and states.ACTIONS[action].brings_form else None
     )
+    needs_history = step_returns.needs_history(case, item.procedure, action)
     try:
         change = actions.act(
             case,
@@ -84,11 +95,12 @@ def act_on_case(
             at=tx.now,
             note=text,
             details=parsed,
-            named=outstanding_requests.load_named_first(tx.session, case) if action == "request_correction" else (),
+            named=outstanding_requests.load_requestable(tx.session, case) if action == "request_correction" else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
             procedure=requested_rows.with_cells(item.procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
+            history=store.load_history(tx.session, number) if needs_history else (),
         )
         require_record(tx, case, item.procedure, action, on_paper=parsed.on_paper)
         _require_known(tx, change, action, parsed, text)
@@ -99,7 +111,7 @@ def act_on_case(
             change = issuance.reopen(tx, item, change)
         granted = require_granted(tx, case, item, parsed) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
-        named = outstanding_requests.load_named_first(tx.session, case)
+        named = outstanding_requests.load_requestable(tx.session, case)
         allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
         raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
@@ -111,7 +123,7 @@ def act_on_case(
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
-        correction_effects.discard_unwanted(tx, number, item.description)
+        correction_effects.set_aside_unwanted(tx, case, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
@@ -155,6 +167,9 @@ def _require_known(
     case = change.case
     if action == "claim":
         staff_departure.require_at_work(tx)
+    # Version skew with 0.5: it would show a return as a finished step, and ask the applicant to pay again.
+    if action == states.RETURN and not feature_gates.is_finished(tx.session, "0.6.0"):
+        raise InvalidInput([validation.field_error("/action", "returnAfterUpgrade", True)])
     if action == "withdraw":
         withdrawal.require_untouched(tx, case)
     if action == "transfer":
@@ -185,12 +200,12 @@ def _apply_answer(
     """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all errors of the form and
     the `missing_errors`.
 
-    Return the change. Its details list the consents that have ended because answers were corrected.
+    Return the change. Its details list the changed answers, and the consents that have ended because of them.
     """
-    ended: dict[str, str] = {}
+    details: dict[str, Any] = {answer_changes.CHANGED: []}
     try:
         if form is not None:
-            ended = _correct_form(tx, item, case, form)
+            details = _correct_form(tx, item, case, form)
     except InvalidInput as error:
         known = {each["pointer"] for each in error.faults}
         raise InvalidInput(
@@ -198,22 +213,24 @@ def _apply_answer(
         ) from error
     if missing_errors:
         raise InvalidInput(missing_errors)
-    return replace(change, details={**change.details, "unused_consents": ended}) if ended else change
+    return replace(change, details={**change.details, **details})
 
 
-def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, str]:
-    """Save the corrected form, and return the consents that have ended by this
-    (`invalidation_on_form_change.follow_form`). `item` is the version under which the case was filed, not the newest
-    one."""
+def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, Any]:
+    """Save the corrected form, and return the details for the history. `item` is the version under which the case was
+    filed, not the newest one."""
     if item.form.groups:
         validation.require_row_ids(form, store.load_form(tx.session, case.number), item.validator)
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
-    save_corrected(tx, case, form)
+    requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
+    details = save_corrected(tx, case, form, requested)
+    if ended:
+        details["unused_consents"] = ended
     prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)
     prefilling.update_identified(tx, case, item, form)
-    return ended
+    return details
 
 
 def _apply_side_effects(

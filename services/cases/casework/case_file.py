@@ -22,6 +22,7 @@ from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
+from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import joint_case_file
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of
@@ -39,6 +40,7 @@ from services.cases.city.cross_region.views import cross_region_view, offices_vi
 from services.cases.core import access_log, store
 from services.cases.core.beneficiary_name import named_view
 from services.cases.core.duplicate_claims import queries as duplicate_claims
+from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
@@ -137,7 +139,15 @@ def get_step_records(tx: Transaction, number: str, purpose: str | None = None) -
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.CASE, purpose)
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number)
-    return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached)}
+    history = store.load_history(tx.session, number)
+    return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached, history)}
+
+
+def get_answer_changes(tx: Transaction, number: str, purpose: str | None = None) -> AnswerChangeList:
+    """Return what corrections have done to the answers. The access is logged if the reader is not the applicant."""
+    case = _require_visible(tx, number).case
+    access_log.log_access(tx, case, access.CASE, purpose)
+    return {"items": form_versions.list_for_case(tx, case, store.load_history(tx.session, number))}
 
 
 def get_questions(tx: Transaction, number: str, purpose: str | None = None) -> QuestionThread:
@@ -178,7 +188,7 @@ def file_of(
     case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
-    asked, named = correction_history.requests_in(rows), correction_history.named_first(rows)
+    asked, named = correction_history.requests_in(rows), correction_history.requestable_again(rows)
     actions = result_queries.allowed_actions(tx, case, item.procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
     case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
@@ -214,11 +224,13 @@ def file_of(
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
         "questions": thread_of(tx.actor, case, history, files),
-        "steps": _steps(tx, case, item.procedure, attached),
+        "steps": _steps(tx, case, item.procedure, attached, rows),
         **_for_staff(tx, found, item, actions, names, language),
     }
     if case_opinions:
-        file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names) for each in case_opinions]
+        file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names, rows) for each in case_opinions]
+    if tx.actor.subject != case.applicant:
+        file["answer_changes"] = form_versions.list_for_case(tx, case, rows)
     file |= _correctable_view(tx.actor, case, undoable, attached)
     if check := declaration_queries.check_of(tx, case):
         file["declaration_check"] = check
@@ -241,7 +253,9 @@ def file_of(
     return file
 
 
-def _steps(tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment]) -> StepsView:
+def _steps(
+    tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment], history: Sequence[Any]
+) -> StepsView:
     view: StepsView = {
         "current": procedure.step(case.step, case.status).code,
         "is_awaited": procedure.awaited(case.step, case.status) is not None,
@@ -249,7 +263,7 @@ def _steps(tx: Transaction, case: Case, procedure: Procedure, attached: Sequence
     }
     if procedure.has_step_rules:
         is_open = case.status in states.OPEN
-        view["records"] = records_for(tx, case, procedure, attached)
+        view["records"] = records_for(tx, case, procedure, attached, history)
         view["is_too_early"] = is_open and step_rules.is_too_early(case, tx.now)
         view["is_barred"] = is_open and step_rules.is_barred(tx.actor.hand, case, procedure)
     return view
@@ -308,7 +322,7 @@ def _documents(
 def _requestable_again(
     session: Session, number: str, correction_requests: Sequence[Request], named: Sequence[Missing]
 ) -> list[dict[str, Any]]:
-    """Return everything that the first request for a correction named. Staff may request these things again.
+    """Return the things that staff may request again.
 
     `has_come` says whether the requested document was provided.
     """

@@ -98,6 +98,7 @@ class CaseworkEntrypoints(
     get_questions = rpc_in_transaction(case_file.get_questions)
     ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
     answer_question = rpc_in_transaction(applicant_questions.answer_question)
+    get_answer_changes = rpc_in_transaction(case_file.get_answer_changes)
     get_step_records = rpc_in_transaction(case_file.get_step_records)
     save_step_record = rpc_in_transaction(save_step_record)
 

@@ -132,6 +132,12 @@ def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(d
     assert whole not in str([shown, saved, case, file | {"item": None}])
     do(handler, case_actions.act_on_case, number, "correct", form=case["form"])
     assert do(OFFICER, case_file.get_case, number)["form"]["id_number"] == whole
+    do(OFFICER, case_actions.act_on_case, number, "request_correction", details={"missing": [{"text": "sign it"}]})
+    do(handler, case_actions.act_on_case, number, "correct", form=case["form"] | {"full_name": "王小红"})
+    [change] = do(handler, case_file.get_answer_changes, number)["items"]
+    assert change["changed"] == ["full_name"]
+    assert whole not in str(change)
+    assert do(OFFICER, case_file.get_answer_changes, number)["items"][0]["before"]["id_number"] == whole
 
 
 def test_a_number_that_is_being_typed_comes_back_as_it_is(do, handler):

@@ -135,6 +135,7 @@ def have_a_case_decided(hall: Hall) -> None:
     code = hall.citizen.get(case)["progress_code"]
     hall.citizen.get(f"/progress/{number}?code={code}")
     hall.citizen.act(number, "correct", form=form)
+    hall.citizen.get(f"/cases/{number}/answer-changes")
     officer.ask("POST", f"{case}/result/file", files={"file": ("permit.png", picture("PNG"))})
     # nothing checks uploads here, and an unchecked file blocks the approval
     officer.send("DELETE", f"{case}/result/file").raise_for_status()

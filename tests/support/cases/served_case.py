@@ -26,6 +26,7 @@ class Office(Hall):
 
     _get_case_file = staticmethod(case_file.get_case_file)
     _get_step_records = staticmethod(case_file.get_step_records)
+    _get_answer_changes = staticmethod(case_file.get_answer_changes)
     _save_step_record = staticmethod(save_step_record)
     _save_own_name = staticmethod(assignable_officers.save_own_name)
     _save_step_record_for_official = staticmethod(officials.save_step_record_for_official)

@@ -129,7 +129,7 @@ def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
 
 def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
     # the answers that the certificate needs were named when the case was imported
-    named = correction_history.named_first(store.load_history(tx.session, case.number))
+    named = correction_history.requestable_again(store.load_history(tx.session, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
     days = undelivered_request_hold.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
     after = replace(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
@@ -20,7 +20,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, time_view
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import answer_changes, roles, states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day
 
@@ -70,9 +70,12 @@ def people_in(listed: Collection[Opinion]) -> list[str]:
     return [who for who in named if who]
 
 
-def opinion_view(actor: Actor, case: Case, opinion: Opinion, names: Mapping[str, str]) -> dict[str, Any]:
+def opinion_view(
+    actor: Actor, case: Case, opinion: Opinion, names: Mapping[str, str], history: Sequence[Any]
+) -> dict[str, Any]:
     """Return one question as staff see it. It has only the names of the reader's colleagues."""
     is_open = opinion.outcome is None
+    given_at = opinion.ended_at if opinion.answer else None
     return {
         "id": opinion.id,
         "question": opinion.question,
@@ -88,6 +91,7 @@ def opinion_view(actor: Actor, case: Case, opinion: Opinion, names: Mapping[str,
         "answer": opinion.answer,
         "ended_at": time_view(opinion.ended_at) if opinion.ended_at else None,
         "ended_by": names.get(opinion.ended_by or ""),
+        "answers_since": answer_changes.compare_since(history, given_at) if given_at else None,
         "may_give": is_open and is_for(actor, case, opinion),
         "may_end": is_open and may_end(actor, case, opinion),
     }

@@ -14,6 +14,7 @@ from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.views import time_view
+from services.cases.rules.workflow import step_returns
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
 from services.cases.rules.workflow.states import AWAITING, ENDED
@@ -47,7 +48,9 @@ def progress_view(
         "awaited": _awaited(case, item),
         "missing": missing_names(case, item.description, entries),
         "history": [
-            {"at": time_view(entry.at), "event": entry.event} for entry in unrated if entry.event not in _OF_STAFF
+            {"at": time_view(entry.at), "event": entry.event}
+            for entry in unrated
+            if entry.event not in _OF_STAFF and not step_returns.is_return(entry)
         ][-MAX_ENTRIES:],
     }
 

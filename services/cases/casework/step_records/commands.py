@@ -6,12 +6,13 @@ import uuid
 
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.cases.casework.step_records import store
+from services.cases.core import store as cases
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments import store as attachments
 from services.cases.rules import validation
-from services.cases.rules.workflow import roles, step_rules
+from services.cases.rules.workflow import answer_changes, roles, step_rules
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 
@@ -35,7 +36,7 @@ def save(tx: Transaction, number: str, code: str, form: object, revision: int | 
     validation.require_valid(answers, validator)
     key = step_files.key_for(case, code)
     saved = store.load(tx.session, tx.ciphers.steps, number).get(key)
-    if saved and saved.answers == answers:
+    if saved and saved.answers == answers and not _is_outdated(tx, number, saved):
         return case
     record_id, current = (saved.id, saved.revision) if saved else (str(uuid.uuid4()), 0)
     if revision not in (None, current):
@@ -44,6 +45,11 @@ def save(tx: Transaction, number: str, code: str, form: object, revision: int | 
     record = store.Record(record_id, current + 1, tx.actor.hand, tx.now, answers)
     store.save(tx.session, tx.ciphers.steps, number, key, record)
     return case
+
+
+def _is_outdated(tx: Transaction, number: str, record: store.Record) -> bool:
+    """Whoever saves an outdated record again confirms it for the applicant's new answers."""
+    return answer_changes.compare_since(cases.load_history(tx.session, number), record.saved_at)["outcome"] != "same"
 
 
 def require_record(tx: Transaction, case: Case, procedure: Procedure, action: str, *, on_paper: bool) -> None:

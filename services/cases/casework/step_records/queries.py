@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from chassis.domain.case_responses import StepRecordView
 from services.cases.casework.step_records import store
@@ -12,13 +13,13 @@ from services.cases.core.views import time_view
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import HANDED_IN, UPLOADING, Attachment
 from services.cases.documents.attachments.views import attachment_view
-from services.cases.rules.workflow import states
+from services.cases.rules.workflow import answer_changes, states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 
 
 def records_for(
-    tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment]
+    tx: Transaction, case: Case, procedure: Procedure, attached: Sequence[Attachment], history: Sequence[Any]
 ) -> list[StepRecordView]:
     """Return the records that a reader of the case may see, the oldest first. Those that are open are there even if
     they are empty."""
@@ -40,6 +41,7 @@ def records_for(
     def view(key: step_files.Key, own: Sequence[Attachment], record: store.Record | None) -> StepRecordView:
         step = procedure.steps[key[1]]
         lacks_files = step.needs_files and not any(each.status in HANDED_IN for each in own)
+        made_at = record.saved_at if record else max((file.created_at for file in own), default=None)
         return {
             "step": step.code,
             "form": record.answers if record else None,
@@ -48,6 +50,7 @@ def records_for(
             "author_name": names.get(record.author) if record else None,
             "files": [attachment_view(each) for each in own],
             "removable": [each.id for each in own if key in changeable and step_files.may_remove(tx.actor, step, each)],
+            "answers_since": answer_changes.compare_since(history, made_at) if made_at else None,
             "may_change": key in changeable,
             "is_incomplete": key in current and (lacks_files or bool(step.form and not record)),
         }

@@ -12,7 +12,6 @@ from typing import Any, Final
 from chassis.db.database import Database
 from chassis.util import clock
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core import store as cases
 from services.cases.core.duplicate_claims import domain, store
 from services.cases.core.encryption import AnswerHashes
 from services.cases.core.transaction import Transaction
@@ -33,9 +32,8 @@ def index_filed(tx: Transaction, case: Case, form: str) -> None:
         _save_hashes(tx, case, json.loads(form))
 
 
-def save_corrected(tx: Transaction, case: Case, form: dict[str, Any]) -> None:
-    """Save a corrected form. From now on its answers count instead of the previous ones."""
-    cases.save_form(tx.session, case.number, form)
+def index_corrected(tx: Transaction, case: Case, form: dict[str, Any]) -> None:
+    """Let the answers of a corrected form count instead of the previous ones."""
     if tx.catalogue.counts_once(case.item):
         _save_hashes(tx, case, form)
 

@@ -103,12 +103,12 @@ _BEFORE = text(
 _ADD_ENTRY = text(
     """
     INSERT INTO joint_part_history (joint, item, at, event, channel, actor, actor_subject, hall)
-    VALUES (:joint, :item, :at, :event, :channel, :actor, :actor_subject, :hall)
+    VALUES (:joint, :item, :at, :event, :channel, :actor, :actor_subject, :hall) RETURNING id
     """
 )
 _HELD = text(
     """
-    SELECT p.joint, p.item, p.form,
+    SELECT p.joint, p.item, p.item_version, p.form,
         ARRAY(SELECT document FROM joint_declarations d WHERE d.joint = j.number ORDER BY document) AS declared
     FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
     WHERE j.applicant = :applicant AND p.form IS NOT NULL ORDER BY j.number DESC, p.position LIMIT :limit
@@ -225,10 +225,10 @@ def load_before(session: Session, joint: str, item: str) -> list[Row[Any]]:
     return list(session.execute(_BEFORE, {"joint": joint, "item": item}))
 
 
-def add_entry(session: Session, joint: str, item: str, event: str, actor: Actor, at: datetime) -> None:
-    """Enter who did what to a waiting part. It has no case yet, so it has no other history."""
+def add_entry(session: Session, joint: str, item: str, event: str, actor: Actor, at: datetime) -> int:
+    """Enter who did what to a waiting part, which has no other history yet. Return the entry's id."""
     who = {"channel": actor.channel, "actor": actor.role, "actor_subject": actor.hand, "hall": actor.counter}
-    session.execute(_ADD_ENTRY, {"joint": joint, "item": item, "at": at, "event": event} | who)
+    return int(session.execute(_ADD_ENTRY, {"joint": joint, "item": item, "at": at, "event": event} | who).scalar_one())
 
 
 def begin(session: Session, joint: str, item: str, number: str) -> None:

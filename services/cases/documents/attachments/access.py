@@ -207,6 +207,8 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
 def is_visible(tx: Transaction, attachment: Attachment) -> bool:
     """Return whether a reader who may see the case also sees this file. Until the applicant has submitted an answer,
     nobody else sees its files."""
+    if attachment.is_set_aside:
+        return False
     return not attachment.is_unsent or attachment.applicant == tx.actor.subject
 
 

@@ -71,6 +71,9 @@ ISSUED_RESULT: Final = "_issued"
 """The document code of a result file after the approval."""
 STEP_PREFIX: Final = "_step."
 """Begins the document code of a file that belongs to a step (`step_files`)."""
+REMOVED_PREFIX: Final = "_removed."
+"""Begins the document code of a submitted file whose row a correction has removed. The correction's sequence and the
+previous code follow, so a new row with the same id does not inherit the file."""
 
 MAX_NAME: Final = 200
 # these characters break lines or are not printable; unusual spaces are allowed, because some systems put them into
@@ -122,6 +125,10 @@ class Attachment:
     @property
     def is_of_step(self) -> bool:
         return self.document.startswith(STEP_PREFIX)
+
+    @property
+    def is_set_aside(self) -> bool:
+        return self.document.startswith(REMOVED_PREFIX)
 
     @property
     def is_answer_photo(self) -> bool:
@@ -259,7 +266,7 @@ def require_quota(document: Document, existing: Iterable[Attachment], length: in
     if document is RESULT_RULES:
         # it replaces the one before it, and is outside the applicant's quota
         return
-    counted = [each for each in existing if each.status in COUNTED and not each.is_result]
+    counted = [each for each in existing if each.status in COUNTED and not (each.is_result or each.is_set_aside)]
     if sum(each.document == document.code for each in counted) >= document.max_files:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
     # the application, the steps and the answers to questions have a quota each, so that none can use up another's

@@ -102,7 +102,7 @@ def _require_submitted(tx: Transaction, file: Attachment) -> tuple[Case, Actor]:
         if case.status in states.OPEN and not may_move(tx.actor, case):
             raise NotPermitted(MOVE)
         status_allows, role = case.status in states.OPEN, tx.actor.as_staff(parts[0])
-    is_reserved = file.is_of_step or file.is_answer_photo
+    is_reserved = file.is_of_step or file.is_answer_photo or file.is_set_aside
     if not status_allows or file.joint is not None or file.added_by is not None or is_reserved:
         raise ActionNotAllowed(MOVE, case.status)
     return case, role

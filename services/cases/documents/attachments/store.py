@@ -162,6 +162,7 @@ _REFUSE_LATER = text(
     "UPDATE attachments SET status = 'refused', fault = :fault WHERE id = CAST(:id AS uuid) AND status = 'clean'"
 )
 _ABANDON = text("UPDATE attachments SET status = 'abandoned', checking_until = NULL WHERE id = CAST(:id AS uuid)")
+_SET_ASIDE = text("UPDATE attachments SET document = :prefix || document WHERE id = CAST(:id AS uuid)")
 # a file keeps its draft's id until the draft is deleted; if no case has taken it over by then, it belongs to nothing
 _BIND = text(
     """
@@ -410,6 +411,11 @@ def refuse_later(session: Session, attachment_id: str, error: str) -> None:
 
 def abandon(session: Session, attachment_id: str) -> None:
     session.execute(_ABANDON, {"id": attachment_id})
+
+
+def set_aside(session: Session, attachment_id: str, sequence: int) -> None:
+    """Keep a file for the case file alone. `sequence` is the correction that has removed its row."""
+    session.execute(_SET_ASIDE, {"id": attachment_id, "prefix": f"{domain.REMOVED_PREFIX}{sequence}."})
 
 
 def bind(session: Session, draft: str, applicant: str, number: str, documents: list[str] | None = None) -> None:

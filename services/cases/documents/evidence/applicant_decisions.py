@@ -9,7 +9,7 @@ from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
 from onehall.contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases.core import store as cases
-from services.cases.core.duplicate_claims.commands import save_corrected
+from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import applicant_version_conflicts
 from services.cases.core.locking_and_history import add_history_entry, require_own
 from services.cases.core.transaction import Transaction
@@ -139,9 +139,10 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
         corrected = item.form.asked(corrected)
     validation.require_valid(corrected, item.validator)
     ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
-    save_corrected(tx, case, corrected)
+    more = save_corrected(tx, case, corrected, requested=())
     prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)
-    more: dict[str, Any] = {"unused_consents": ended} if ended else {}
+    if ended:
+        more["unused_consents"] = ended
     add_history_entry(
         tx, case, CaseFormCorrected, tx.actor, document=evidence.document, fields=sorted(set(chosen)), **more
     )

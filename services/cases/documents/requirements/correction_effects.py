@@ -7,10 +7,12 @@ from typing import Any
 
 from onehall.contracts.questions import conditional_documents
 from services.cases.core import store
+from services.cases.core.joint_parts import store as joint_parts
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments import domain
+from services.cases.documents.attachments import domain, joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence.source_lookup import either_way
+from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import requests_in
 
 
@@ -29,14 +31,36 @@ def list_due(
     return [*(code for code in requested if code in possible), *added]
 
 
-def discard_unwanted(tx: Transaction, number: str, item: dict[str, Any]) -> None:
-    """Discard the files of rows that the case does not have, and unsent files that nothing asks for."""
+def set_aside_unwanted(tx: Transaction, case: Case, item: dict[str, Any]) -> None:
+    """Take the files of rows that the case no longer has off its pages, and keep them for the case file. Discard unsent
+    files that nothing asks for. The correction must not be in the history yet, because that submits its files."""
     if not conditional_documents.has_conditions(item):
         return
-    requested = {code for each in requests_in(store.load_history(tx.session, number)) for code in each.documents}
-    resolved = conditional_documents.resolve(item, store.load_form(tx.session, number), requested)
-    applicable, others = domain.documents_of(resolved), {each["code"] for each in resolved["other_documents"]}
-    for file in attachments.list_of_case(tx.session, tx.ciphers.files, number):
-        is_kept = file.document in applicable or (file.document in others and file.answers is None)
-        if not (is_kept or file.is_result or file.is_of_step or file.is_answer_photo):
+    history = store.load_history(tx.session, case.number)
+    requested = {code for request in requests_in(history) for code in request.documents}
+    resolved = conditional_documents.resolve(item, store.load_form(tx.session, case.number), requested)
+    applicable = domain.documents_of(resolved)
+    others = {document["code"] for document in resolved["other_documents"]}
+    own = {document["code"] for document in item["documents"]}
+    shared = _list_needed_by_other_parts(tx, case)
+    for file in attachments.list_of_case(tx.session, tx.ciphers.files, case.number):
+        # the list also has the files of steps, results, and other parts of a joint case
+        if file.document.partition("--")[0] not in own or file.id in shared:
+            continue
+        if file.document in applicable or (file.document in others and not file.is_unsent):
+            continue
+        if file.is_unsent or file.status not in domain.HANDED_IN:
             attachments.abandon(tx.session, file.id)
+        else:
+            attachments.set_aside(tx.session, file.id, case.sequence + 1)
+
+
+def _list_needed_by_other_parts(tx: Transaction, case: Case) -> set[str]:
+    """Return the ids of the joint case's files that another part lists, or will get with a correction of its own."""
+    if case.joint is None:
+        return set()
+    parts = [part for part in joint_parts.load_parts(tx.session, case.joint) if part.item != case.item]
+    files = [file for file in attachments.list_of_joint(tx.session, tx.ciphers.files, case.joint) if file.joint]
+    documents = joint_documents.merged_of(tx, case.joint, parts, also={file.document for file in files})
+    codes = {document["code"] for document in documents}
+    return {file.id for file in files if file.document in codes or (file.is_unsent and file.number != case.number)}

@@ -27,13 +27,12 @@ from services.cases.documents.requirements import correction_effects, from_regis
 from services.cases.rules import validation
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.correction_history import Request, empty_fields, named_first, requests_in
+from services.cases.rules.workflow.correction_history import Request, empty_fields, requestable_again, requests_in
 
 
-def load_named_first(session: Session, case: Case) -> tuple[Missing, ...]:
-    """Return what staff named in their first request for a correction. If there was no request, the history is not
-    read."""
-    return () if case.asked_at is None else named_first(store.load_history(session, case.number))
+def load_requestable(session: Session, case: Case) -> tuple[Missing, ...]:
+    """Return what staff may name in another request for a correction. Before the first, the history is not read."""
+    return () if case.asked_at is None else requestable_again(store.load_history(session, case.number))
 
 
 def list_outstanding(

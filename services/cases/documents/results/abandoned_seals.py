@@ -26,6 +26,10 @@ _ADD = text(
     ON CONFLICT DO NOTHING
     """
 )
+_ADD_KEPT = text(
+    "INSERT INTO abandoned_seals (id, reason, withdrawn_at, next_at)"
+    " SELECT id, reason, at, :now FROM withdrawn_seals WHERE id = CAST(:id AS uuid) ON CONFLICT DO NOTHING"
+)
 # the next repetition is also the retry of this one, if it fails
 _TAKE = text(
     """
@@ -46,6 +50,11 @@ _FORGET = text("DELETE FROM abandoned_seals WHERE id = CAST(:id AS uuid) AND wit
 def add(session: Session, seal_id: str, now: datetime) -> None:
     """Schedule the repeated withdrawal of a seal that is still in `result_seals`."""
     session.execute(_ADD, {"id": seal_id, "now": now, "next_at": now + MIN_BACKOFF})
+
+
+def add_kept(session: Session, seal_id: str, now: datetime) -> None:
+    """Schedule the repeated withdrawal of a seal in `withdrawn_seals` that the service may have made again."""
+    session.execute(_ADD_KEPT, {"id": seal_id, "now": now})
 
 
 def take_due(session: Session, now: datetime, limit: int) -> list[dict[str, Any]]:

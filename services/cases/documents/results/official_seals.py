@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.db import rate_limits
+from chassis.db import feature_gates, rate_limits
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
@@ -20,7 +20,7 @@ from services.cases.core import access_log
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.views import to_check_view
-from services.cases.documents.results import abandoned_seals, domain, official_seal_store, store
+from services.cases.documents.results import abandoned_seals, domain, official_seal_store, store, withdrawn_seals
 from services.cases.documents.results.access import issuer_in, require_result
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.official_seal_store import ResultSeal
@@ -123,13 +123,16 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
     """Lease seals that are due, and return what has to be done.
 
     Each has its `id`, the `identifier` that the seal service has given, and either `printed`, the content of the
-    document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn.
+    document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn. With
+    `keeps_file`, the withdrawal leaves the sealed file in the store.
     """
     _require_platform(tx.actor)
     most = min(most, MAX_BATCH_SIZE)
     seals = official_seal_store.take_due(tx.session, tx.now, tx.now + LEASE, most)
     repeated = abandoned_seals.take_due(tx.session, tx.now, most - len(seals))
-    return [*_tasks_of(tx, seals), *repeated]
+    tasks = [*_tasks_of(tx, seals), *repeated]
+    kept = withdrawn_seals.load_digests(tx.session, [task["id"] for task in tasks if "withdrawn_for" in task])
+    return [task | {"keeps_file": task["id"] in kept} for task in tasks]
 
 
 def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, Any]]:
@@ -154,6 +157,9 @@ def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, An
     if to_seal:
         official_seal_store.begin(tx.session, to_seal, tx.now)
     if ended:
+        # Version skew with 0.5: its worker removes the file of every seal that it withdraws.
+        if feature_gates.is_finished(tx.session, "0.6.0"):
+            withdrawn_seals.keep(tx.session, ended, tx.now)
         official_seal_store.mark_withdrawing(tx.session, ended)
     if done:
         official_seal_store.mark_idle(tx.session, done)
@@ -174,7 +180,7 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     """Save that a document was sealed. `document` has its `media_type`, `length` and `sha256`.
 
     Return the digest of the document that is stored: the first one that was saved. Return None if the seal is no longer
-    wanted.
+    wanted, and no file of it is kept.
     """
     _require_platform(tx.actor)
     if not _SHA256.fullmatch(str(document["sha256"])):
@@ -183,8 +189,12 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     official_seal_store.save_document(tx.session, seal_id, _truncate(identifier), **metadata, now=tx.now)
     seal = official_seal_store.find_by_id(tx.session, seal_id)
     if seal is None or seal.sha256 is None:
+        # a worker that was held up must not remove the file that another one has stored
+        kept = withdrawn_seals.load_digests(tx.session, [seal_id]).get(seal_id)
+        if kept:
+            abandoned_seals.add_kept(tx.session, seal_id, tx.now)
         abandoned_seals.record_response(tx.session, seal_id, _truncate(identifier), tx.now)
-        return None
+        return kept
     result, _ = store.load_by_id(tx.session, tx.ciphers.results, [seal.result])[seal.result]
     # everybody who verifies the result can compare it. If the result has ended or changed in the meantime, nobody gets
     # this document, and its seal is withdrawn next

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.db import rate_limits
+from chassis.db import feature_gates, rate_limits
 from chassis.db.database import Session
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import access
@@ -41,6 +41,7 @@ from services.cases.rules.workflow import roles, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
+from services.cases.rules.workflow.states import RETURN
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
@@ -63,6 +64,9 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
         actions = [each for each in actions if each not in step_rules.COMPLETING]
     if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
         actions.remove(REOPEN)
+    # Version skew with 0.5: a return is refused until the upgrade is finished.
+    if RETURN in actions and not feature_gates.is_finished(tx.session, "0.6.0"):
+        actions.remove(RETURN)
     if "deliver" in actions and store.is_revoked(tx.session, case.number):
         actions.remove("deliver")
     if "approve" in actions and has_lost_basis(tx.session, case):

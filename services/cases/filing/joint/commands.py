@@ -9,6 +9,7 @@ from typing import Any, Final
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
 from services.cases.core import draft_access
+from services.cases.core.form_versions import store as form_versions
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import Part, Progress
 from services.cases.core.transaction import Transaction
@@ -114,9 +115,11 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
+    before, _ = store.load_held(tx.session, number, part.item)
     store.save_form(tx.session, number, part.item, form)
     prefilling.update_mismatches(tx, number, item, form, joint=number)
-    store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)
+    entry = store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)
+    form_versions.add_for_part(tx.session, tx.ciphers.form_versions, entry, form_versions.Forms(before, form))
 
 
 def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
@@ -125,6 +128,8 @@ def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
     for part in parts:
         if part.case is None:
             store.withdraw(tx.session, number, part.item, tx.now)
+            # no department has got this part, so its earlier answers are deleted with its form
+            form_versions.delete_for_part(tx.session, number, part.item)
             store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
         else:
             case_actions.act_on_case(tx.acting_as(applicant), part.case.number, "withdraw")

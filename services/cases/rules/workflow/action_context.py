@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any, Final
@@ -106,6 +106,8 @@ class ActionContext:
     procedure: Procedure
     calendar: Calendar
     rules: Rules
+    history: Sequence[Any] = ()
+    """The entries of the case, if `step_returns.needs_history`."""
 
     @property
     def action(self) -> Action:

@@ -10,12 +10,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 
 from chassis.domain.working_days import WEEKDAYS, Calendar
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from onehall.contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
-from services.cases.rules.workflow import deadlines, states
+from services.cases.rules.workflow import deadlines, states, step_returns
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext, Details, Missing
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.deadlines import RULES, Rules
@@ -40,7 +41,7 @@ def allowed_actions(
 ) -> list[str]:
     """Return the actions on the case that this actor may do now.
 
-    `named` are the documents and answers that staff named in their first request for a correction.
+    `named` are the documents and answers that staff may request again.
     """
     declared = (procedure or standard(case.department)).at(case.department)
     return [name for name in ACTIONS if is_allowed(actor, case, name, declared, named)]
@@ -59,6 +60,7 @@ def act(
     procedure: Procedure | None = None,
     calendar: Calendar = WEEKDAYS,
     rules: Rules = RULES,
+    history: Sequence[Any] = (),
 ) -> Change:
     """Do the action and return the change, or raise the first error.
 
@@ -77,7 +79,7 @@ def act(
         raise state_error
     if name == "request_correction":
         require_nothing_new(case, details.missing, named)
-    context = ActionContext(case, actor, name, at, note, details, procedure, calendar, rules)
+    context = ActionContext(case, actor, name, at, note, details, procedure, calendar, rules, history)
     errors = errors_of(context)
     if errors:
         raise InvalidInput(errors)
@@ -109,6 +111,7 @@ def choices(case: Case, procedure: Procedure) -> dict[str, list[str]]:
         "accept_provisionally": sorted(procedure.may_follow),
         "suspend": list(states.SUSPENSION_REASONS),
         "finish_step": [each.code for each in procedure.onward(step)],
+        states.RETURN: [earlier.code for earlier in step_returns.list_earlier(procedure, step)],
         "delegate": takers(case, procedure),
         "deliver": list(procedure.delivery),
         "pass_on": sorted(procedure.documents),

@@ -20,6 +20,7 @@ from onehall.contracts.events import (
 )
 from services.cases.rules.validation import FormValidator
 from services.cases.rules.workflow.action_context import Missing
+from services.cases.rules.workflow.answer_changes import UNREQUESTED
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
@@ -75,18 +76,28 @@ def undone_in(history: Sequence[Any]) -> set[int]:
     return {row.details["entry"] for row in history if row.event in _UNDOING}
 
 
-def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
-    """Return the things that the first request for a correction named. Only these may be requested again.
+def fields_requested_last(history: Sequence[Any]) -> set[str]:
+    """Return the keys of the answers that the latest request named."""
+    return {thing.field for request in requests_in(history)[-1:] for thing in request.named if thing.field}
+
+
+def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
+    """Return what staff may request again: the things that their first request for a correction named, and the answers
+    that the applicant has changed unasked since. The first request could not have named those.
 
     An approval ends a round of correction. If there were requests in several rounds, the last of these rounds counts.
     """
     named: tuple[Missing, ...] = ()
     is_first = True
     for row in history:
+        details = row.details or {}
         if row.event == CaseApproved.type:
             is_first = True
-        elif row.event == CorrectionRequested.type and (is_first or COMPLETES in (row.details or {})):
+        elif row.event == CorrectionRequested.type and (is_first or COMPLETES in details):
             named, is_first = _named(row), False
+        elif not is_first:
+            known = {thing.field for thing in named}
+            named += tuple(Missing(field=key) for key in details.get(UNREQUESTED, ()) if key not in known)
     return named
 
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import SYSTEM, Actor
-from services.cases.rules.workflow import deadlines, states, step_rules, undelivered_request_hold
+from services.cases.rules.workflow import deadlines, states, step_returns, step_rules, undelivered_request_hold
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.event_details import details_of, facts_of
@@ -95,7 +95,13 @@ def _suspended(context: ActionContext, moved: Case) -> dict[str, Any]:
 
 
 def _finished(context: ActionContext, moved: Case) -> dict[str, Any]:
-    return _entered(context, _next_step(context))
+    return _entered(context, step_returns.list_next(context)[-1].code)
+
+
+def _returned(context: ActionContext, moved: Case) -> dict[str, Any]:
+    step = context.procedure.steps[str(context.details.to)]
+    barred = step_returns.find_previous_officer(context, step) if step.another_officer else None
+    return _entered(context, step.code) | {"barred_officer": barred}
 
 
 def _claimed(context: ActionContext, moved: Case) -> dict[str, Any]:
@@ -176,6 +182,7 @@ _EFFECTS: Final[Mapping[str, Callable[[ActionContext, Case], dict[str, Any]]]] =
     "supply": _replied,
     "suspend": _suspended,
     "finish_step": _finished,
+    states.RETURN: _returned,
     "claim": _claimed,
     "assign": _assigned,
     "release": _released,
@@ -220,10 +227,6 @@ def handler_of(case: Case, department: str) -> str | None:
 
 def _own_department(context: ActionContext) -> str:
     return context.procedure.department_of(context.step)
-
-
-def _next_step(context: ActionContext) -> str:
-    return context.details.to or (context.procedure.usual_after(context.step) or context.step).code
 
 
 def _last_day(context: ActionContext, days: int) -> dict[str, Any]:

@@ -25,9 +25,10 @@ from onehall.contracts.events import (
     CaseTransferred,
     CorrectionRequested,
 )
+from services.cases.rules.workflow import step_returns
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY
+from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY, RETURN
 
 
 def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dict[str, Any]:
@@ -39,7 +40,11 @@ def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dic
         CaseLapsed: lambda: {"until": iso(context.case.answer_by)},
         CaseSuspended: lambda: {"reason": context.details.reason, "appointment": iso(moved.appointment_on) or "-"},
         CaseResumed: lambda: {"called_off": _called_off(context)},
-        CaseStepFinished: lambda: {"step": context.step.code, "next_step": moved.step},
+        CaseStepFinished: lambda: {
+            "step": context.step.code,
+            "next_step": moved.step,
+            "direction": step_returns.BACK if context.name == RETURN else "-",
+        },
         CaseDelegated: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CaseHandedBack: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CasePassedOn: lambda: _giver_and_taker(context),
@@ -87,6 +92,8 @@ def details_of(event: CaseEvent, context: ActionContext) -> dict[str, Any]:
     appointment = context.details.appointment if "appointment" in context.action.details else None
     besides = {"missing": missing, "papers": papers, "tracking": tracking, "seen": seen}
     besides |= {"reasons": reasons if missing else {}, "appointment": appointment.to_dict() if appointment else None}
+    if context.name == "finish_step" and (passed_over := step_returns.list_next(context)[:-1]):
+        facts[step_returns.PASSED_OVER] = [step.code for step in passed_over]
     if context.details.on_paper and isinstance(event, CaseStepFinished):
         facts["on_paper"] = True
     return facts | region | {name: value for name, value in besides.items() if value}

@@ -17,7 +17,7 @@ from onehall.contracts.errors import (
     ServiceError,
     VersionNeeded,
 )
-from services.cases.rules.workflow import states, step_rules
+from services.cases.rules.workflow import states, step_returns, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
@@ -80,8 +80,7 @@ def error_by_state(
 ) -> ServiceError | None:
     """Return the error if the status, the step or the assignee of the case prevents the action, otherwise None.
 
-    `named` are the documents and answers that staff named in their first request for a correction. Only these can be
-    requested again.
+    `named` are the only things that staff can request again (`correction_history.requestable_again`).
     """
     action, step = ACTIONS[name], procedure.step(case.step, case.status)
     if action.of_step and is_applicants(actor_roles) and not procedure.waits(step):
@@ -118,11 +117,11 @@ def is_free_for(actor: Actor, case: Case, actor_roles: Sequence[str]) -> bool:
 
 
 def require_nothing_new(case: Case, requested: Sequence[Missing], named: Sequence[Missing]) -> None:
-    """Raise `CorrectionAlreadyRequested` if staff request something that their first request for a correction did not
-    name.
+    """Raise `CorrectionAlreadyRequested` if staff request something again that is not in `named`.
 
     The first request has to name everything that is missing (Administrative Licensing Law, article 32). Things from
-    that request may be requested again, with a new explanation, if they were not provided or are not good enough.
+    that request may be requested again, with a new explanation, if they were not provided or are not good enough. So
+    may answers that the applicant has changed unasked.
     """
     if case.asked_at is None:
         return
@@ -200,6 +199,15 @@ def _can_refuse(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return case.handler is None or procedure.decides(procedure.step(case.step, case.status))
 
 
+def _can_return_to_step(case: Case, actor: Actor, procedure: Procedure) -> bool:
+    """A department that was only asked to help hands the case back instead. While a step waits for the applicant,
+    they may be just doing it."""
+    step = procedure.step(case.step, case.status)
+    if procedure.waits(step) or _is_passed_on(case, actor, procedure):
+        return False
+    return bool(step_returns.list_earlier(procedure, step))
+
+
 def _can_delegate(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return bool(takers(case, procedure))
 
@@ -252,6 +260,7 @@ _CONDITIONS: Final[Mapping[str, Callable[[Case, Actor, Procedure], bool]]] = {
     "claim": _can_claim,
     "release": _can_release,
     "refuse": _can_refuse,
+    states.RETURN: _can_return_to_step,
     "delegate": _can_delegate,
     "hand_back": _is_passed_on,
     "deliver": _can_deliver,

@@ -83,6 +83,8 @@ STAFF: Final = (CLERK, OFFICER)
 COUNTER: Final = "hall"
 """The channel of a counter. A clerk there can have documents on paper."""
 
+RETURN: Final = "return_to_step"
+
 HANDLER: Final = "handler"
 EITHER: Final = "either"
 COMPETENT: Final = "competent"
@@ -138,6 +140,7 @@ ACTIONS: Final[dict[str, Action]] = {
     "finish_step": Action(
         by=(*STAFF, CITIZEN, PARTNER), events=(CaseStepFinished,), of_step=True, needs_version=True, details=("to",)
     ),
+    RETURN: Action(by=(OFFICER,), events=(CaseStepFinished,), needs_note=True, needs_version=True, details=("to",)),
     "approve": Action(by=(OFFICER,), events=(CaseApproved, CaseClosed), of_step=True, decision="approved"),
     "refuse": Action(
         by=(OFFICER,), events=(CaseRefused, CaseClosed), of_step=True, needs_note=True, decision="refused"
@@ -191,12 +194,14 @@ TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (ACCEPTED, "request_correction"): CORRECTION_REQUESTED,
     (ACCEPTED, "suspend"): SUSPENDED,
     (ACCEPTED, "finish_step"): SAME,
+    (ACCEPTED, RETURN): SAME,
     (ACCEPTED, "delegate"): SAME,
     (ACCEPTED, "hand_back"): SAME,
     (ACCEPTED, "approve"): CLOSED,
     (ACCEPTED, "refuse"): CLOSED,
     (PROVISIONALLY_ACCEPTED, "supply"): ACCEPTED,
     (PROVISIONALLY_ACCEPTED, "finish_step"): SAME,
+    (PROVISIONALLY_ACCEPTED, RETURN): SAME,
     (PROVISIONALLY_ACCEPTED, "refuse"): CLOSED,
     (PROVISIONALLY_ACCEPTED, "lapse"): LAPSED,
     (CORRECTION_REQUESTED, "correct"): BEFORE_CORRECTION,

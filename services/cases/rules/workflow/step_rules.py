@@ -13,10 +13,11 @@ from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure, Step
 from services.cases.rules.workflow.roles import post_of
+from services.cases.rules.workflow.states import RETURN
 
 COMPLETING: Final = ("finish_step", "approve")
 """The actions that complete a step. A refusal is not among them: it waits for no period and no record."""
-BARRED: Final = (*COMPLETING, "refuse", "claim")
+BARRED: Final = (*COMPLETING, "refuse", "claim", RETURN)
 
 
 def on_entering(context: ActionContext, step: Step) -> dict[str, Any]:

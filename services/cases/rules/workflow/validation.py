@@ -10,7 +10,7 @@ from typing import Final
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.correction_reasons import OTHER
 from onehall.contracts.errors import Fault
-from services.cases.rules.workflow import states, step_rules
+from services.cases.rules.workflow import states, step_returns, step_rules
 from services.cases.rules.workflow.action_context import ActionContext, Details
 from services.cases.rules.workflow.permissions import is_applicants, takers
 from services.cases.rules.workflow.roles import is_clerk_at_counter, is_staff, roles_for_actions
@@ -134,6 +134,11 @@ def _step_errors(context: ActionContext) -> list[Fault]:
     return _one_of(context.details.to, "/to", [each.code for each in onward], is_needed=has_choice)
 
 
+def _return_errors(context: ActionContext) -> list[Fault]:
+    earlier = step_returns.list_earlier(context.procedure, context.step)
+    return _one_of(context.details.to, "/to", [step.code for step in earlier], is_needed=True)
+
+
 def _department_errors(context: ActionContext) -> list[Fault]:
     return _one_of(context.details.to, "/to", takers(context.case, context.procedure), is_needed=True)
 
@@ -190,6 +195,7 @@ _CHECKS: Final[Mapping[str, Callable[[ActionContext], list[Fault]]]] = {
     "accept_provisionally": _provisional_errors,
     "suspend": _reason_errors,
     "finish_step": _step_errors,
+    states.RETURN: _return_errors,
     "delegate": _department_errors,
     "assign": _colleague_errors,
     "deliver": _delivery_errors,

@@ -124,7 +124,7 @@ def test_a_clerk_records_what_was_handed_over_on_paper(desk):
     assert desk.refused(number, desk.clerk, "correct", seen=["identity"]) == [("/documents/photo", "document", "photo")]
     assert desk.refused(number, desk.clerk, "correct", seen=["passport"])[0][:2] == ("/seen/0", "enum")
     desk.act(number, desk.clerk, "correct", seen=["identity", "photo"])
-    assert desk.shown(number)["history"][-1]["details"] == {"seen": ["identity", "photo"]}
+    assert desk.shown(number)["history"][-1]["details"] == {"seen": ["identity", "photo"], "changed_answers": []}
     listed = desk.listed({"number": number})
     assert (listed["missing"], listed["seen"]) == ([], ["identity", "photo"])
 

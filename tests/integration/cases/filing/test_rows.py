@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from gateway.api.item_schemas import Granted, ItemDocument
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import CorrectionAlreadyRequested, InvalidInput
+from onehall.contracts.errors import CorrectionAlreadyRequested, InvalidInput, NotFound
 from services.cases import personal_data_export
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress.queries import list_standing
@@ -19,6 +19,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store
 from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import receive_part
+from services.cases.documents.attachments.queries import get_attachment
 from services.cases.documents.requirements.queries import list_documents
 from services.cases.documents.results.queries import get_result
 from services.cases.filing import submission
@@ -186,8 +187,25 @@ def test_a_requested_cell_has_its_label_everywhere_and_removing_its_row_satisfie
     assert errors_of(founder.correct, LI | {"id": None}) == [("/form/holders/0/id", "required")]
     founder.correct(LI)
     file = founder.do(case_file.get_case_file, founder.number, by=OFFICER)
-    assert (file["case"]["form"]["total"], [each["field"] for each in file["again"]]) == ("30", ["area"])
+    assert (file["case"]["form"]["total"], [each["field"] for each in file["again"]]) == ("30", ["area", "holders"])
     assert file["history"][-2]["details"]["labels"]["holders-p1-capital"]["en"] == "Shareholder 2: Capital"
+
+
+def test_the_submitted_files_of_a_removed_row_are_kept_but_no_longer_served(cases_database):
+    founder = Founder(cases_database).file()
+    [submitted] = founder.select("SELECT id::text FROM attachments WHERE number = :number AND document LIKE '%p1'")
+    founder.request({"field": "holders"})
+    founder.upload("p1")
+    founder.correct(LI)
+    for reader in (founder.actor, OFFICER):
+        assert submitted not in str(founder.do(case_file.get_case_file, founder.number, by=reader))
+        with pytest.raises(NotFound):
+            founder.do(get_attachment, submitted, by=reader)
+    founder.request({"field": "holders"})
+    assert errors_of(founder.correct, LI, WANG) == [("/documents/holder-id--p1", "document")], "no file is inherited"
+    founder.correct(LI)
+    kept = "SELECT id::text FROM attachments WHERE number = :number AND document LIKE '%p1' AND status = 'clean'"
+    assert founder.select(kept) == [submitted]
 
 
 def test_after_a_request_for_a_group_staff_may_ask_for_its_cells_but_for_nothing_else(cases_database):

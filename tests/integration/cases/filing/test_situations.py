@@ -94,11 +94,11 @@ def test_officer_sees_what_the_case_needs_and_may_request_any_other_document(do,
     assert [each["code"] for each in do(list_documents, {"number": number})["asked"] if each["files"]] == ["fire-plan"]
 
 
-def test_correction_brings_what_it_newly_needs_and_leaves_nothing_of_a_removed_row(do, number):
+def test_correction_brings_what_it_newly_needs_and_sets_aside_the_file_of_a_removed_row(do, number):
     upload(do, {"number": number}, *IDS)
     request(do, number, document=IDS[1])
     form = company_answers(situation="change", holders=company_answers()["holders"][:1])
     assert refused(do, case_actions.act_on_case, number, "correct", form=form) == ["/documents/old-licence"]
     upload(do, {"number": number}, "old-licence", "fire-plan", "holder-id--never")
     do(case_actions.act_on_case, number, "correct", form=form)
-    assert do(lambda tx: list_handed_in(tx.session, number)) == {IDS[0], "old-licence"}
+    assert do(lambda tx: list_handed_in(tx.session, number)) == {IDS[0], "old-licence", f"_removed.3.{IDS[1]}"}

@@ -65,6 +65,7 @@ DETAILS = {
     "accept_provisionally": Details(missing=(Missing(document="photo"),)),
     "suspend": Details(reason="hearing"),
     "finish_step": Details(to=None),
+    "return_to_step": Details(to=PROCEDURE.after_acceptance.code),
     "delegate": Details(to="market-regulation"),
     "assign": Details(to="erin"),
     "deliver": Details(way="post"),

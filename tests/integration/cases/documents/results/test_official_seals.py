@@ -13,6 +13,7 @@ import pytest
 from pypdf import PdfReader
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from chassis.observability import dependency_health
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_with
@@ -31,6 +32,7 @@ from services.cases.documents.results import (
     official_seal_store,
     official_seals,
     queries,
+    withdrawn_seals,
 )
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results.domain import ERROR
@@ -374,11 +376,54 @@ def test_a_revocation_ends_downloads_at_once_and_is_retried_until_confirmed(city
     city.later += timedelta(seconds=10)
     city.seal()
     assert city.service.withdrawn == {seal.id: "misused"}
-    assert city.store.read(seal.id, part_with(seal.sha256)) is None
+    assert city.store.read(seal.id, part_with(seal.sha256)) == city.service.sealed[seal.id]
     city.service.withdrawn.clear()
     city.later += timedelta(days=2)
     city.seal()
     assert not city.service.withdrawn
+
+
+@pytest.mark.parametrize("is_upgraded", [True, False])
+def test_the_sealed_file_of_a_changed_result_is_kept_once_the_upgrade_is_finished(city, monkeypatch, is_upgraded):
+    number = city.approve()
+    city.later = SOON
+    city.seal()
+    seal = city.row(number)
+    issued = city.sealed(number)
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: is_upgraded)
+    extend = text("UPDATE results SET valid_until = '2040-01-31' WHERE number = :number")
+    city.within(lambda tx: tx.session.execute(extend, {"number": number}))
+    for _ in range(2):
+        city.later += timedelta(seconds=10)
+        city.seal()
+    assert city.sealed(number) not in (None, issued)
+    assert city.store.read(seal.id, part_with(seal.sha256)) == (issued if is_upgraded else None)
+    assert bool(city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))) == is_upgraded
+
+
+def test_a_worker_that_was_held_up_does_not_remove_the_kept_file(city):
+    number = city.approve()
+    city.later = SOON
+    issued = []
+
+    class Slow(http_service.HttpSealService):
+        """While this response is in flight, another process stores the seal, and withdraws it."""
+
+        async def seal(self, document):
+            response = await super().seal(document)
+            city.later += official_seals.LEASE
+            await asyncio.to_thread(city.seal)
+            issued.append((city.row(number), city.sealed(number)))
+            city.within(result_commands.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+            await asyncio.to_thread(city.seal)
+            city.service.withdrawn.clear()
+            return response
+
+    city.seal(Slow(http_service.connect(city.service.url, seal_service.SECRET)._http))
+    city.seal()
+    [(seal, file)] = issued
+    assert city.service.withdrawn == {seal.id: "misused"}
+    assert city.store.read(seal.id, part_with(seal.sha256)) == file
 
 
 def test_the_service_gets_no_request_for_an_approval_that_was_undone_in_time(city):

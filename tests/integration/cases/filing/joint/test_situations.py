@@ -6,6 +6,8 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
+from services.cases import personal_data_export
+from services.cases.casework.case_file import get_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_form.documents import own_code
 from services.cases.core import store as case_store
@@ -99,3 +101,35 @@ def test_one_declaration_counts_in_all_parts(restaurant):
     restaurant.decide("shop")
     assert restaurant.lacking("food") == restaurant.lacking("sign") == []
     assert restaurant.run(list_documents, {"joint": restaurant.number})["missing"] == []
+
+
+def test_a_correction_of_one_part_leaves_the_files_of_the_others(restaurant):
+    files = restaurant.submit(ALL)
+    restaurant.act("food", "request_correction")
+    restaurant.act("food", "correct", restaurant.citizen)
+    assert restaurant.files_of() == {code: [file] for code, file in files.items()}
+
+
+def correct_waiting_sign(restaurant):
+    restaurant.submit(ALL)
+    [filed] = restaurant.run(personal_data_export.list_own_waiting)
+    restaurant.whole("correct", "sign", filed["form"] | {"owner": "另一家公司"})
+    return filed["form"]
+
+
+def test_a_part_keeps_the_answers_that_were_changed_while_it_waited(restaurant):
+    filed = correct_waiting_sign(restaurant)
+    [change] = restaurant.run(personal_data_export.list_own_waiting)[0]["answer_changes"]
+    assert (change["before"], change["unrequested"]) == (filed, ["owner"])
+    restaurant.decide("shop")
+    for item, department, changes in (("sign", "human-resources", [change]), ("shop", "civil-affairs", [])):
+        file = restaurant.run(get_case_file, restaurant.parts()[item]["number"], actor=OFFICERS[department])
+        assert file["answer_changes"] == changes
+
+
+def test_a_part_that_is_withdrawn_while_it_waits_keeps_no_answers(restaurant):
+    correct_waiting_sign(restaurant)
+    kept = "SELECT count(*) FROM case_form_versions, joint_part_history h WHERE h.id = part_entry AND joint = :number"
+    assert restaurant.count(kept) == 1
+    restaurant.whole("withdraw", "sign")
+    assert restaurant.count(kept) == 0

@@ -47,7 +47,7 @@ ACTIONS = sorted({action for _, action in LAW} - {"lapse"})
 RUNNING = {"submitted", "accepted"}
 AWAITING = {"correction_requested", "provisionally_accepted"}
 ELSEWHERE = {"transfer", "pass_on", "receive_papers", "return_papers"}
-HANDED_AROUND = {"claim", "assign", "release", "delegate", "hand_back", "finish_step"} | ELSEWHERE
+HANDED_AROUND = {"claim", "assign", "release", "delegate", "hand_back", "finish_step", "return_to_step"} | ELSEWHERE
 CARRIED = {
     ("at-hall", "pass_on"): "under-way",
     ("returned", "pass_on"): "under-way",
@@ -60,10 +60,10 @@ CARRIED = {
 filed in another region (docs/staff/cross-region.md). Its result goes the other way."""
 OF_EITHER_DEPARTMENT = {"hand_back", "deliver", "reopen"}
 BY_WHOEVER_HAS_IT = {"accept", "accept_provisionally", "not_accept", "request_correction", "suspend", "resume"}
-BY_WHOEVER_HAS_IT |= {"finish_step", "approve", "refuse", "delegate"}
-OF_A_STEP = BY_WHOEVER_HAS_IT - {"resume"}
-WITH_A_REASON = {"not_accept", "refuse", "suspend", "delegate", "reopen", "transfer", "return_papers"}
-WITH_A_VERSION = {"finish_step", "assign", "release", "delegate", "hand_back", "reopen"} | ELSEWHERE
+BY_WHOEVER_HAS_IT |= {"finish_step", "approve", "refuse", "delegate", "return_to_step"}
+OF_A_STEP = BY_WHOEVER_HAS_IT - {"resume", "return_to_step"}
+WITH_A_REASON = {"not_accept", "refuse", "suspend", "delegate", "reopen", "transfer", "return_papers", "return_to_step"}
+WITH_A_VERSION = {"return_to_step", "finish_step", "assign", "release", "delegate", "hand_back", "reopen"} | ELSEWHERE
 OF_TIME = {"case.due-soon", "case.overdue", "case.escalated", "case.lapsed"}
 
 CHINA = timezone(timedelta(hours=8))
@@ -239,7 +239,7 @@ class Life(RuleBasedStateMachine):
                 return Details(missing=(Missing(text="a page"),), until=until)
             case "suspend":
                 return Details(reason="hearing" if right else data.draw(st.sampled_from(["hearing", "weather"])))
-            case "finish_step" | "delegate":
+            case "finish_step" | "return_to_step" | "delegate":
                 known = choices[action]
                 wrong = [] if right else ["nowhere"]
                 return Details(to=data.draw(st.sampled_from([*known, *wrong]))) if known or wrong else Details()
@@ -314,7 +314,7 @@ class Life(RuleBasedStateMachine):
         """Check who is responsible for the case after an action: a department, and perhaps a person there."""
         if action in ("delegate", "hand_back", "finish_step", "accept", "accept_provisionally", "reopen", "transfer"):
             assert after.assignee is None, "a case that moves on is no longer assigned to anybody"
-        if action in ("hand_back", "finish_step", "accept", "accept_provisionally"):
+        if action in ("hand_back", "finish_step", "return_to_step", "accept", "accept_provisionally"):
             assert after.handled_by == self.department_of_step(after)
         assert after.department == (details.to if action == "transfer" else before.department)
         match action:

@@ -1,0 +1,30 @@
+"""Replaces the answers of a case, and keeps the previous ones."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+
+from services.cases.core import store as cases
+from services.cases.core.duplicate_claims.commands import index_corrected
+from services.cases.core.form_versions import store
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow import answer_changes
+from services.cases.rules.workflow.case import Case
+
+
+def save_corrected(tx: Transaction, case: Case, answers: dict[str, Any], requested: Collection[str]) -> dict[str, Any]:
+    """Save the corrected answers of a locked case, and return the details for the correction's entry, which must be the
+    next one in its history. `requested` are the keys of the answers that staff have asked for."""
+    before = cases.load_form(tx.session, case.number)
+    if answers != before:
+        forms = store.Forms(before, answers)
+        store.add_for_case(tx.session, tx.ciphers.form_versions, case.number, case.sequence + 1, forms)
+        cases.save_form(tx.session, case.number, answers)
+        index_corrected(tx, case, answers)
+    form = tx.item(case.item, case.item_version).form
+    changed = answer_changes.list_changed(form, before, answers)
+    details = {answer_changes.CHANGED: changed}
+    if unrequested := answer_changes.list_unrequested(form, changed, requested):
+        details[answer_changes.UNREQUESTED] = unrequested
+    return details
