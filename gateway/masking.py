@@ -3,6 +3,7 @@ shown, and somebody who looks over their shoulder cannot use it."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -12,11 +13,16 @@ _SHOWN = ((12, 4, 4), (10, 3, 4), (8, 1, 3))
 """How many characters of a number are shown. Each row has the minimum length of the number, and then how many
 characters are shown at its beginning and at its end. Numbers that are shorter than all of these are masked as a
 whole."""
+_ID_TITLE = re.compile("(证件|身份证|护照)号码?$")
 
 
 def is_identifier(name: str, schema: Mapping[str, Any]) -> bool:
-    """Return whether a field of a form identifies a person. This is known by its format, and for phone numbers of older
-    items by the field's name."""
+    """Return whether a field of a form identifies a person. This is known by `x-identifies` or its format, and in
+    older items by the name of a phone number or the title of an ID number."""
+    if schema.get("x-identifies"):
+        return True
+    if _ID_TITLE.search(schema.get("x-title", {}).get("zh-Hans", "")) and kind_of(schema) in ("text", "code"):
+        return True
     is_named_phone = name.replace("-", "_").split("_")[-1] in ("telephone", "phone", "mobile")
     return is_named_phone or ("format" in schema and kind_of(schema) in ("id-number", "email", "phone", "bank-card"))
 

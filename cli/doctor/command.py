@@ -28,6 +28,7 @@ from cli.doctor import (
     database_locks,
     databases,
     dependency_reports,
+    doubtful_formulas,
     expiries,
     external_logins,
     hardening,
@@ -96,6 +97,7 @@ def _find() -> list[Finding]:
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
     of_cases |= {"places": places_file.find, "new": initial_setup.find, "upgrade": unfinished_upgrade.find}
     of_cases["identity"] = verified_identity.find
+    of_cases["formulas"] = doubtful_formulas.find
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]

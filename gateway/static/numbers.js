@@ -6,7 +6,11 @@
   const add = ([a, b], [c, d]) => [a * d + c * b, b * d];
   const multiply = ([a, b], [c, d]) => [a * c, b * d];
   const abs = (n) => (n < 0n ? -n : n);
-  const sum = (numbers) => (numbers.some(Boolean) ? numbers.filter(Boolean).reduce(add) : null);
+  // a value that is no number is one of these gaps (`Gap` in arithmetic.py)
+  const [UNASKED, LEFT_OUT, PENDING, UNKNOWN] = ["unasked", "left-out", "pending", "unknown"];
+  const ZERO = [0n, 1n];
+  const isNumber = Array.isArray;
+  const isOmitted = (value) => value === UNASKED || value === LEFT_OUT;
 
   // A typed unit wins: in a field for 万元, "5", "5万" and "50000元" are all 5.
   const parse = (text, unit = "") => {
@@ -27,28 +31,71 @@
     return `${rounded && above * below < 0n ? "-" : ""}${digits.slice(0, point)}${places ? "." : ""}${places}`;
   };
 
-  const evaluate = (operation, numbers) => {
-    if (operation === "sum") return sum(numbers);
-    if (!numbers.every(Boolean)) return null;
+  const sum = (values) => {
+    if (values.some(isNumber)) return values.filter(isNumber).reduce(add);
+    if (values.includes(PENDING)) return PENDING;
+    return values.includes(LEFT_OUT) ? ZERO : UNASKED;
+  };
+
+  const evaluate = (operation, values) => {
+    if (values.includes(UNKNOWN)) return UNKNOWN;
+    if (operation === "sum") return sum(values);
+    const numbers = operation === "difference" && isOmitted(values[1]) ? [values[0], ZERO] : values;
+    if (numbers.some(isOmitted)) return UNKNOWN;
+    if (numbers.includes(PENDING)) return PENDING;
     if (operation === "product") return numbers.reduce(multiply);
     const [part, [above, below]] = numbers;
     if (operation === "difference") return add(part, [-above, below]);
-    return above ? multiply(part, [operation === "share" ? 100n * below : below, above]) : null;
+    return above ? multiply(part, [operation === "share" ? 100n * below : below, above]) : UNKNOWN;
   };
 
   // a hidden question has no answer
   const textOf = (field) => (!field || field.closest?.("fieldset[disabled]") ? "" : field.value);
   const numberOf = (field) => parse(textOf(field), field?.dataset?.unit);
+  const gaps = new WeakMap();
+
+  // A hidden question is unknown if only an unknown value keeps it from being asked.
+  const isUnknown = (form, name) => {
+    const named = form.elements.namedItem(name);
+    const field = named instanceof RadioNodeList ? named[0] : named;
+    const part = field?.closest("fieldset[disabled]");
+    if (!part) return gaps.get(field) === UNKNOWN;
+    const filled = new FormData(form);
+    const oneOf = Object.entries(JSON.parse(part.dataset.showIf || "{}"));
+    const within = Object.entries(JSON.parse(part.dataset.showWithin || "{}"));
+    const unmet = [
+      ...oneOf.filter(([other, values]) => !filled.getAll(other).some((value) => values.includes(value))),
+      ...within.filter(([other, bounds]) => !isWithin(JSON.stringify({ [other]: bounds }), form)),
+    ];
+    return unmet.length > 0 && unmet.every(([other]) => isUnknown(form, other));
+  };
+
+  const readField = (form, { name, saved, blank }) => {
+    const field = form.elements.namedItem(name);
+    if (!field) return parse(saved) || saved;
+    if (field.closest?.("fieldset[disabled]")) return isUnknown(form, name) ? UNKNOWN : UNASKED;
+    if (!field.value.trim()) return blank;
+    return numberOf(field) || gaps.get(field) || PENDING;
+  };
+
+  const readOperand = (form, operand) => {
+    const { rest, power = 0 } = operand;
+    let value = readField(form, operand);
+    if (rest) value = evaluate("sum", [value, parse(rest) || rest]);
+    // Version skew with 0.5: its pages have neither powers nor gaps.
+    if (!isNumber(value)) return value || PENDING;
+    return multiply(value, power < 0 ? [1n, ten(-power)] : [ten(power), 1n]);
+  };
 
   const compute = () => {
     for (const output of document.querySelectorAll("output[data-formula]")) {
       const formula = JSON.parse(output.dataset.formula);
-      const numbers = formula.operands.map(({ name, saved, rest }) => {
-        const field = output.form.elements.namedItem(name);
-        return sum([field ? numberOf(field) : parse(saved), parse(rest)]);
-      });
-      const result = evaluate(formula.operation, numbers);
-      const text = result ? spell(result, formula) : "—";
+      const values = formula.operands.map((operand) => readOperand(output.form, operand));
+      const read = values.filter((_, index) => !formula.operands[index].is_constant);
+      let result = evaluate(formula.operation, values);
+      if (result === UNKNOWN && read.length && read.every((value) => value === UNASKED)) result = UNASKED;
+      gaps.set(output, isNumber(result) ? null : result);
+      const text = isNumber(result) ? spell(result, formula) : "—";
       // screen readers announce every change
       if (output.value !== text) output.value = text;
     }

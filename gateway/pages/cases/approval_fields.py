@@ -18,6 +18,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
+from onehall.contracts.questions.form import FiledApplication, Form
 from onehall.contracts.questions.question import questions_of
 
 SENT: Final = "_granted"
@@ -46,15 +47,27 @@ def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iter
     given = {name: value_of(field, posted.getlist(f"{_PREFIX}{name}")) for name, field in fields.items()}
     if SENT not in posted:
         given |= file.get("granted_before") or {}
-    # a computed field may read the applicant's answers
-    answers = file["case"]["form"] if any("x-computed" in each for each in fields.values()) else {}
-    form = FilledForm.filled(
-        item, {name: each for name, each in (answers | given).items() if each is not None}, translate
-    )
+    application = None
+    if any("x-computed" in field for field in fields.values()):
+        application = FiledApplication(Form.of(file["item"]), file["case"]["form"])
+    entered = {name: value for name, value in given.items() if value is not None}
+    form = FilledForm.filled(item, entered, translate, application)
+    if application and not entered and SENT not in posted:
+        form = _before_typing(form, item, application)
     section = Section("", tuple(map(_prefixed, form.sections[0].fields)))
     return replace(form, sections=(section,)).with_errors(
         [each | {"pointer": each["pointer"].replace(_POINTER, f"/{_PREFIX}", 1)} for each in errors]
     )
+
+
+def _before_typing(form: FilledForm, item: dict[str, Any], application: FiledApplication) -> FilledForm:
+    """Do not ask yet for a value that is unknown only because the officer's own optional fields are empty."""
+    all_required = item["form"] | {"required": list(item["form"]["properties"])}
+    waiting = FilledForm.filled(item | {"form": all_required}, {}, form.translate, application)
+    fields = []
+    for field, computed in zip(form.sections[0].fields, waiting.sections[0].fields, strict=True):
+        fields.append(computed if computed.formula and not field.formula else field)
+    return replace(form, sections=(Section("", tuple(fields)),))
 
 
 def _prefixed(field: Field) -> Field:

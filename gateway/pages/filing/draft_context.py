@@ -249,7 +249,9 @@ def origin_query(origin: str | None) -> str:
 
 def _state_of(fields: Iterable[Field]) -> str:
     visible = [field for field in fields if field.is_asked]
-    is_begun = any(field.has_answer for field in visible)
+    # a sum of optional answers is 0 before anybody has typed
+    typed = [field for field in visible if not field.formula]
+    is_begun = any(field.has_answer for field in typed or visible)
     if any(field.fault and field.has_answer for field in visible):
         return WRONG
     if any(field.fault for field in visible):

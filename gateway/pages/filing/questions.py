@@ -150,7 +150,7 @@ async def _leave_row(opened: DraftContext, row: str, changes: dict[str, Any], po
         gone = opened.page_of(row, opened.form_with([], changes))
         typed = [(each.label, gone.answer(each, masked=False)) for each in gone.answered]
         return show_unsaved(page, 409, page.translate("rows.gone"), typed, opened.list_of(row))
-    if BACK in posted and all(each.value == each.preset for each in form.answered):
+    if BACK in posted and all(each.value == each.preset for each in form.answered if not each.formula):
         await save_draft(page, opened.draft["id"], opened.item["code"], {row: None}, posted, opened.draft["revision"])
         return RedirectResponse(opened.list_of(row), 303)
     return None

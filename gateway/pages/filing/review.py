@@ -331,7 +331,7 @@ def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:
                 address="" if field.control == "computed" else opened.question_at(field.name),
             )
             for field in section.fields
-            if field.is_asked and (field.has_answer or field.control != "computed")
+            if field.is_asked and (field.has_answer or field.fault or field.control != "computed")
         ]
         for number, section in enumerate(form.sections, 1)
         if number in opened.groups

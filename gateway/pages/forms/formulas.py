@@ -7,15 +7,23 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, TypedDict
 
-from onehall.contracts.questions import Form, cell_key, decimals
+from onehall.contracts.questions import Form, arithmetic, decimals
+from onehall.contracts.questions.arithmetic import Gap, Value
 
 
 class Operand(TypedDict):
+    """`saved`, `rest` and `blank` are a number or a `Gap`."""
+
     name: str
     saved: str
     """The value to use if the page has no field of this name."""
     rest: str
-    """In the total of a column, the sum of the other rows."""
+    """In the total of a column, the sum of the other rows. Otherwise it is empty."""
+    blank: str
+    """The value of the field while it is empty."""
+    power: int
+    """The power of ten that converts its unit."""
+    is_constant: bool
 
 
 class Formula(TypedDict):
@@ -28,35 +36,44 @@ class Formula(TypedDict):
 def formulas_of(form: Form, answers: Mapping[str, Any]) -> dict[str, Formula]:
     """Return the formula of each computed question of a flattened form."""
     computed = [(each, *each.computed) for each in form.questions.values() if each.computed]
-    values = form.asked(answers) if computed else {}
+    if not computed:
+        return {}
+    scope = form.evaluate(answers)
+    needed = {answer.key for answer in scope.walk() if answer.is_required or answer.needs_entry}
 
     @cache
-    def column_of(group: str, column: str) -> dict[str, Decimal | None]:
-        # an approval reads the rows of the filed form, which are not flattened
-        return {
-            (key := cell_key(group, row["id"] if isinstance(row, dict) else row, column)): decimals.number_of(
-                row.get(column) if isinstance(row, dict) else values.get(key)
-            )
-            for row in values.get(group) or ()
-        }
+    def read_column(name: str) -> dict[str, Value]:
+        return {key: scope.operand(key) for key in scope.cell_keys(name)}
 
-    def operand(name: str, row: str) -> Operand:
-        if decimals.number_of(name) is not None:
-            return Operand(name="", saved=name, rest="")
-        group, _, column = name.partition(".")
-        if not column:
-            return Operand(name=name, saved=str(values.get(name, "")), rest="")
-        cells = column_of(group, column)
-        own = f"{row}-{column}" if f"{row}-{column}" in cells else ""
-        rest = decimals.compute("sum", [value for key, value in cells.items() if key != own])
-        return Operand(name=own, saved=str(values.get(own, "")), rest="" if rest is None else f"{rest:f}")
+    def describe_operand(name: str, power: int, row: str) -> Operand:
+        rest = ""
+        own_cell = f"{row}-{name.partition('.')[2]}"
+        if "." in name and own_cell in read_column(name):
+            others = [value for key, value in read_column(name).items() if key != own_cell]
+            rest = _spell(arithmetic.compute("sum", others))
+            name = own_cell
+        return Operand(
+            name=name,
+            saved=_spell(scope.operand(name)),
+            rest=rest,
+            blank=_spell(Gap.PENDING if name in needed else Gap.LEFT_OUT),
+            power=power,
+            is_constant=decimals.number_of(name) is not None,
+        )
 
     return {
         question.name: Formula(
             operation=operation,
-            operands=[operand(each, question.name.rpartition("-")[0]) for each in operands],
+            operands=[
+                describe_operand(name, power, question.name.rpartition("-")[0])
+                for name, power in zip(operands, scope.conversion_powers(question), strict=True)
+            ],
             places=decimals.places_of(question.schema),
             keeps_zeros="." in decimals.canonical(Decimal(1), question.schema),
         )
         for question, operation, operands in computed
     }
+
+
+def _spell(value: Value) -> str:
+    return value.value if isinstance(value, Gap) else f"{value:f}"

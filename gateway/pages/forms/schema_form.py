@@ -21,6 +21,7 @@ from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
 from gateway.problems import describe_error
 from onehall.contracts.errors import Fault
 from onehall.contracts.questions import Condition, Form, flatten
+from onehall.contracts.questions.form import FiledApplication
 
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
@@ -44,8 +45,14 @@ class FilledForm:
         return cls.filled(item, {}, translate).without_gaps()
 
     @classmethod
-    def filled(cls, item: dict[str, Any], content: dict[str, Any], translate: Catalogue) -> FilledForm:
-        stored = Form.of(item)
+    def filled(
+        cls,
+        item: dict[str, Any],
+        content: dict[str, Any],
+        translate: Catalogue,
+        application: FiledApplication | None = None,
+    ) -> FilledForm:
+        stored = replace(Form.of(item), application=application)
         titles = {row.key: row.title for group in stored.groups for row in stored.rows(group.name, content)}
         item, flat = flatten(item, content)
         form, fields = Form.of(item) if stored.groups else stored, {}
@@ -63,6 +70,14 @@ class FilledForm:
             )
             if (title := titles.get(each.key.rpartition("-")[0])) or each.key in formulas:
                 field = replace(field, row_title=translate.pick(title), formula=formulas.get(each.key))
+            if each.needs_entry:
+                reason = translate("answer.enter-unknown")
+                field = replace(
+                    field,
+                    control="text",
+                    formula=None,
+                    hint=f"{reason} {field.hint}".strip(),
+                )
             fields[each.key] = field
         sections = tuple(
             Section(translate.pick(part.get("title")), tuple(fields[name] for name in part["fields"]))
@@ -312,7 +327,7 @@ class FilledForm:
 
     def answer(self, field: Field, *, masked: bool) -> str:
         if masked and field.is_identifier:
-            return mask(str(field.value))
+            return mask(self.answer(field, masked=False))
         if field.kind == "rows":
             return self.translate("rows.count", number=len(field.value))
         if field.kind == "list":

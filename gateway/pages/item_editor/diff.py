@@ -68,11 +68,17 @@ def list_changes(before: Description, after: Description, names: Description, tr
 
 
 def list_new_data(before: Description, after: Description) -> list[tuple[Mapping[str, str], bool]]:
-    """Return the name of each question and document that is new or newly required, and whether its kind identifies a
+    """Return the name of each question and document that is new or newly required, and whether it identifies a
     person. Any answer may be personal, so none is left out."""
     old = {key: is_required for key, _, is_required in _asked(before)}
+    marked = {
+        f"{question.name}.{asked.name}"
+        for question in Form.of(after).questions.values()
+        for asked in question.columns.values() or [question]
+        if asked.schema.get("x-identifies")
+    }
     return [
-        (name, key[1] in ("id-number", "bank-card", "phone", "email"))
+        (name, key[1] in ("id-number", "bank-card", "phone", "email") or key[0] in marked)
         for key, name, is_required in _asked(after)
         if key not in old or is_required > old[key]
     ]

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
-from gateway.pages.item_editor import conditions, paste_parser
+from gateway.pages.item_editor import conditions, paste_parser, safeguards
 from gateway.pages.item_editor.changed_texts import QuestionTexts
 from gateway.pages.item_editor.conditions import NUMBERS, OPERATIONS, Questions, choices_of, kind_of
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
@@ -25,7 +25,7 @@ KINDS: Final = {
     **dict.fromkeys(("bank-card", "bank-account", "ethnicity"), ""),
     "code": "length letters",
     "list": "list",
-    **{each: f"{each} unit min max decimals" for each in OPERATIONS},
+    **{each: f"{each} unit convert_units min max decimals" for each in OPERATIONS},
 }
 """Each kind with the keys that it has fields for."""
 KNOWN: Final = (
@@ -52,6 +52,7 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
     yield from texts.choice_fields()
     if path[0] != "result":
         yield from conditions.fields(e, path, earlier, t("editor.asked-when"))
+    yield from safeguards.fields(e, path, question)
     yield Field((*path, "hint"), t("editor.hint"), is_rare="hint" not in question)
     if path[0] == "asks" and len(path) == 3:
         known = {"": ""} | {each: t(f"editor.known-{each}") for each in KNOWN}
@@ -62,7 +63,8 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
 
 def kept(e: Editing, path: Path, question: dict[str, Any]) -> dict[str, Any]:
     return e.rest(
-        path, (*_OF_ANY_KIND, "kind", "several", "known", "example", *KINDS.get(kind_of(question), "").split())
+        path,
+        (*_OF_ANY_KIND, "kind", "several", "known", "example", "identifies", *KINDS.get(kind_of(question), "").split()),
     )
 
 
@@ -91,6 +93,8 @@ def _fields_of_kind(e: Editing, path: Path, question: dict[str, Any], earlier: Q
         elif key == "not_after":
             days = {code: chinese(each.get("title")) for code, each in earlier.items() if kind_of(each) == "date"}
             yield Field(at, t("editor.not-after"), "checks", options={"today": t("editor.today")} | days, is_rare=True)
+        elif key == "convert_units":
+            yield Field(at, t("editor.convert-units"), "flag", t("editor.convert-units-hint"))
         elif key in OPERATIONS:
             yield from _operands(e, at, earlier)
 
@@ -102,13 +106,15 @@ def _set_kind(e: Editing, path: Path, kind: str) -> None:
         "several": {"choices": {}, "several": True},
         "rows": {"rows": {}},
         "list": {"list": "regions"},
-        **{each: {each: []} for each in OPERATIONS},
+        **{each: {each: [], "convert_units": True} for each in OPERATIONS},
     }
     # a limit means something else for each kind
-    keys = {*_OF_ANY_KIND, "public", "shown_by", *KINDS[kind].split()} - {"min", "max"}
+    keys = {*_OF_ANY_KIND, "public", "shown_by", *KINDS[kind].split()} - {"min", "max", "convert_units"}
+    if kind != "rows":
+        keys.add("identifies")
     question = conditions.questions_at(e, path[:-1])[str(path[-1])]
     stays = {key: value for key, value in question.items() if key in keys}
-    e.put(path, stays | implied.get(kind, {"kind": kind}) | stays)
+    safeguards.replace_questions(e, path, stays | implied.get(kind, {"kind": kind}) | stays)
 
 
 def _set_rule(e: Editing, path: Path, key: str, value: Any) -> None:

@@ -7,7 +7,14 @@ from functools import partial
 from itertools import count
 from typing import Any, Final
 
-from gateway.pages.item_editor import conditions, paste_parser, question_fields, router_factory
+from gateway.pages.item_editor import (
+    conditions,
+    formula_text,
+    paste_parser,
+    question_fields,
+    router_factory,
+    safeguards,
+)
 from gateway.pages.item_editor.changed_texts import SITUATIONS, QuestionTexts
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
@@ -20,6 +27,9 @@ GROUPS: Final = {
     "bank": "【收款账户】\n户名\n开户银行\n银行账号",
 }
 """The ready groups, as somebody would paste them."""
+_COUNTED_ONCE: Final = ("票据号码",)
+_IDENTIFYING: Final = ("证件号码", "银行账号")
+"""The questions of the ready groups that get these safeguards."""
 MAX_PASTED: Final = 120
 """Each pasted question gets a field to confirm its kind, and a post has at most 200."""
 _MAX_TRANSLATED_CHOICES: Final = 30
@@ -94,11 +104,14 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
         tags = [
             e.t(f"editor.kind-{kind}").partition("（")[0] if kind in question_fields.KINDS and kind != "text" else "",
             e.t("editor.optional") if question.get("optional") else "",
+            formula_text.describe_formula(e, question, earlier),
             conditions.in_words(e, path, earlier),
         ]
         card = e.entry(f"{group}-{code}", chinese(question.get("title")), path, tags=tags, group=group)
         if group == "question":
             card.remove = partial(_remove, e, path, {code})
+        else:
+            card.remove = partial(safeguards.replace_questions, e, path, None)
         if kind == "rows":
             card.cards = list(_questions(e, card.id, (*path, "rows"), earlier | {code: question}))
             card.actions = [_adding(e, (*path, "rows"))]
@@ -106,6 +119,7 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
             # it stays open if another kind removes the column that was open
             e.opened.append(card.id)
             card.fields = list(question_fields.fields(e, path, question, earlier))
+            card.hint = formula_text.work_example(e, question, earlier)
             card.kept = question_fields.kept(e, path, question)
             if isinstance(choices := question.get("choices"), dict) and len(choices) <= _MAX_TRANSLATED_CHOICES:
                 card.translated = [Field((*path, "choices", each), chinese(choices[each])) for each in choices]
@@ -117,7 +131,7 @@ def _remove(e: Editing, path: Path, codes: set[str]) -> None:
     """Refuse while others depend on the questions, since their errors could then only name a code."""
     if names := [name for at, name in conditions.dependents(e.source, codes) if at[: len(path)] != path]:
         raise Refused(e.t("editor.in-use", names="、".join(names)))
-    e.put(path, None)
+    safeguards.replace_questions(e, path, None)
     # no field could correct these
     for question in conditions.all_questions(e).values():
         if others := [each for each in question.pop("unlike", ()) if each not in codes]:
@@ -185,9 +199,18 @@ def _add_section(e: Editing) -> str:
 
 
 def _add_group(e: Editing, name: str, _: str) -> str:
+    if any(title in GROUPS[name] for title in _COUNTED_ONCE):
+        safeguards.require_room(e)
     code, *others = _paste(e, (), GROUPS[name]).split(",")[1:]
-    section = e.get(("asks", paste_parser.heading_in(GROUPS[name].partition("\n")[0])))
+    at = ("asks", paste_parser.heading_in(GROUPS[name].partition("\n")[0]))
+    section = e.get(at)
     columns = section[code].get("rows", {})
+    for other in others:
+        path = (*at, code, "rows", other) if columns else (*at, other)
+        if e.get((*path, "title")) in _IDENTIFYING:
+            e.put((*path, "identifies"), True)
+        if e.get((*path, "title")) in _COUNTED_ONCE:
+            safeguards.set_counts_once(e, path, is_counted=True)
     for amount in (each for each in others if kind_of(columns.get(each, {})) == "amount"):
         section[e.new_code("q")] = {"title": f"{columns[amount]['title']}合计", "sum": [f"{code}.{amount}"]}
         if name == "shareholders":

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
@@ -35,6 +35,10 @@ class Condition:
     @property
     def names(self) -> tuple[str, ...]:
         return (*self.one_of, *self.within)
+
+    def without(self, names: Collection[str]) -> Condition:
+        one_of = {name: values for name, values in self.one_of.items() if name not in names}
+        return Condition(one_of, {name: bounds for name, bounds in self.within.items() if name not in names})
 
     def is_met(self, answers: Answers) -> bool:
         return all(_is_one_of(answers.get(name), values) for name, values in self.one_of.items()) and all(

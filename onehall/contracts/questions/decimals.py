@@ -56,7 +56,7 @@ def units_of(field: Mapping[str, Any]) -> dict[str, str]:
 
 
 def with_unit(number: object, unit: str) -> str:
-    return f"{number}{'' if unit in ('', '%') else ' '}{unit}"
+    return f"{number}{'' if unit in ('', '%', '‰') else ' '}{unit}"
 
 
 def places_of(field: Mapping[str, Any]) -> int:

@@ -11,7 +11,8 @@ from decimal import Decimal
 from itertools import count
 from typing import Any, Final
 
-from onehall.contracts.questions import decimals
+from onehall.contracts.questions import arithmetic, decimals, unit_conversion
+from onehall.contracts.questions.arithmetic import Gap, Value
 from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import Question, questions_of
 
@@ -70,6 +71,10 @@ class Answer:
     is_required: bool
     """A hidden question is required if it will be as soon as it is shown."""
     row: Row | None
+    gap: Gap | None = None
+    """Why the formula of a computed question gives no value."""
+    needs_entry: bool = False
+    """Whether this is a granted value that is unknown. Then `value` is what the officer has entered."""
 
     @property
     def key(self) -> str:
@@ -129,6 +134,8 @@ class ApplicableDocument:
 class Form:
     questions: Mapping[str, Question]
     documents: tuple[Document, ...] = ()
+    application: FiledApplication | None = None
+    """If these questions are what an office grants, the application that they may compute with."""
 
     @classmethod
     def of(cls, item: Mapping[str, Any]) -> Form:
@@ -146,30 +153,43 @@ class Form:
         found = self.questions.get(name)
         return found.columns.get("".join(rest[1:])) if found and rest else found
 
+    def evaluate(self, answers: Mapping[str, Any]) -> Scope:
+        if self.application is None:
+            return Scope(self.questions, answers)
+        return _GrantedScope(
+            self.questions, answers, _FiledScope(self.application.form.questions, self.application.answers)
+        )
+
     def walk(self, answers: Mapping[str, Any]) -> Iterator[Answer]:
         """Yield every question in the order of the layout. A group is followed by the cells of its rows."""
-        return _Scope(self.questions, answers).walk()
+        return self.evaluate(answers).walk()
 
     def rows(self, group: str, answers: Mapping[str, Any]) -> list[Row]:
-        return [each.row for each in _Scope(self.questions, answers).rows(group) if each.row]
+        return [each.row for each in Scope(self.questions, answers).rows(group) if each.row]
 
     def asked(self, answers: Mapping[str, Any]) -> dict[str, Any]:
         """Return the answers without those that are not asked, and with fresh computed values. Unknown names stay."""
-        return _Scope(self.questions, answers).asked()
+        return self.evaluate(answers).asked()
 
     def documents_for(self, answers: Mapping[str, Any]) -> list[ApplicableDocument]:
-        """Return the documents that these answers ask for, required or not."""
-        form = _Scope(self.questions, answers)
+        """Return the documents that these answers ask for, required or not. An unknown value waives none."""
+        form = Scope(self.questions, answers)
         return [
             ApplicableDocument(document, scope.row)
             for document in self.documents
             if not document.for_each or form.get(document.for_each)
             for scope in (form.rows(document.for_each) if document.for_each else [form])
-            if document.asked_if.is_met(scope)
+            if scope.may_meet(document.asked_if)
         ]
 
 
-class _Scope:
+@dataclass(frozen=True, slots=True)
+class FiledApplication:
+    form: Form
+    answers: Mapping[str, Any]
+
+
+class Scope:
     """The answers of a form or of one row, as conditions and computations read them: a hidden question has no answer.
 
     Each value is evaluated once, on demand, so the order of questions does not matter.
@@ -179,13 +199,14 @@ class _Scope:
         self,
         questions: Mapping[str, Question],
         given: Mapping[str, Any],
-        outer: _Scope | None = None,
+        outer: Scope | None = None,
         row: Row | None = None,
     ) -> None:
         self._questions, self._given, self._outer, self.row = questions, given, outer, row
         self._values: dict[str, Any] = {}
-        self._totals: dict[str, Decimal | None] = {}
-        self._rows: dict[str, list[_Scope]] = {}
+        self._totals: dict[str, Value] = {}
+        self._gaps: dict[str, Gap] = {}
+        self._rows: dict[str, list[Scope]] = {}
 
     def get(self, name: str) -> Any:
         if (question := self._questions.get(name)) is None:
@@ -195,13 +216,17 @@ class _Scope:
             self._values[name] = None
             if self._is_asked(question):
                 self._values[name] = self._value(question)
+            elif self._is_group_asked() and self.may_meet(question.asked_if):
+                self._gaps[name] = Gap.UNKNOWN
+            else:
+                self._gaps[name] = Gap.UNASKED
         return self._values[name]
 
-    def rows(self, name: str) -> list[_Scope]:
+    def rows(self, name: str) -> list[Scope]:
         if name not in self._rows:
             group, given = self._questions[name], self._given.get(name)
             self._rows[name] = [
-                _Scope(group.columns, cells, self, Row(group, str(cells["id"]), index))
+                type(self)(group.columns, cells, self, Row(group, str(cells["id"]), index))
                 for index, cells in enumerate(with_row_ids(given) if isinstance(given, list) else ())
                 if isinstance(cells, dict)
             ]
@@ -210,7 +235,9 @@ class _Scope:
     def walk(self) -> Iterator[Answer]:
         for name, question in self._questions.items():
             value = self.get(name) if question.computed else self._given.get(name)
-            yield Answer(question, value, self._is_asked(question), self._is_required(question), self.row)
+            gap = self._gaps.get(name) if question.computed else None
+            is_required = self._is_required(question)
+            yield Answer(question, value, self._is_asked(question), is_required, self.row, gap, self._needs_entry(name))
             for row in self.rows(name) if question.columns else ():
                 yield from row.walk()
 
@@ -226,10 +253,26 @@ class _Scope:
                 kept[name] = [next(rows).asked() if isinstance(each, dict) else each for each in kept[name]]
         return kept
 
+    def may_meet(self, condition: Condition) -> bool:
+        """Return whether a condition is met, or could be if unknown values were known."""
+        if condition.is_met(self):
+            return True
+        unknown = [name for name in condition.names if self._is_unknown(name)]
+        return bool(unknown) and condition.without(unknown).is_met(self)
+
+    def _is_unknown(self, name: str) -> bool:
+        if self._outer and name not in self._questions:
+            return self._outer._is_unknown(name)
+        return self.get(name) is None and self._gaps.get(name) is Gap.UNKNOWN
+
+    def _needs_entry(self, name: str) -> bool:
+        return False
+
+    def _is_group_asked(self) -> bool:
+        return not (self._outer and self.row and self._outer.get(self.row.group.name) is None)
+
     def _is_asked(self, question: Question) -> bool:
-        if self._outer and self.row and self._outer.get(self.row.group.name) is None:
-            return False
-        return not question.asked_if or question.asked_if.is_met(self)
+        return self._is_group_asked() and (not question.asked_if or question.asked_if.is_met(self))
 
     def _is_required(self, question: Question) -> bool:
         return question.is_required or any(
@@ -239,28 +282,107 @@ class _Scope:
     def _value(self, question: Question) -> Any:
         if not question.computed:
             return self._given.get(question.name)
-        operation, operands = question.computed
-        result = decimals.compute(operation, [self._operand(each) for each in operands])
-        return (
-            None if result is None else decimals.canonical(decimals.rounded(result, question.schema), question.schema)
-        )
+        result = self._compute(question, *question.computed)
+        if isinstance(result, Gap):
+            self._gaps[question.name] = result
+            return None
+        return decimals.canonical(decimals.rounded(result, question.schema), question.schema)
 
-    def _operand(self, operand: str) -> Decimal | None:
+    def _compute(self, question: Question, operation: str, operands: list[str]) -> Value:
+        values = []
+        for operand, power in zip(operands, self.conversion_powers(question), strict=True):
+            value = self.operand(operand)
+            values.append(value.scaleb(power, decimals.EXACT) if isinstance(value, Decimal) else value)
+        result = arithmetic.compute(operation, values)
+        if result is Gap.UNKNOWN:
+            read = {self.operand(operand) for operand in operands if decimals.number_of(operand) is None}
+            if read == {Gap.UNASKED}:
+                return Gap.UNASKED
+        return result
+
+    def conversion_powers(self, question: Question) -> list[int]:
+        """Return the power of ten by which each operand of a computed question is multiplied."""
+        operation, operands = question.computed or ("", [])
+        if not question.schema.get(unit_conversion.CONVERT_UNITS):
+            return [0] * len(operands)
+        units = [unit_conversion.find_unit(self._find_schema(operand)) for operand in operands]
+        return unit_conversion.conversion_powers(operation, unit_conversion.find_unit(question.schema), units)
+
+    def _find_schema(self, operand: str) -> Mapping[str, Any]:
+        name, _, column = operand.partition(".")
+        if self._outer and (column or name not in self._questions):
+            return self._outer._find_schema(operand)
+        question = self._questions.get(name)
+        if question and column:
+            # in a flattened form, only the cells have the schema of their column
+            question = question.columns.get(column) or self._questions.get(next(iter(self.cell_keys(operand)), ""))
+        return question.schema if question else {}
+
+    def operand(self, operand: str) -> Value:
+        """Return the number that a constant, a question or `group.column` stands for, or why there is none."""
         if (constant := decimals.number_of(operand)) is not None:
             return constant
-        return (self._outer or self).total(operand) if "." in operand else decimals.number_of(self.get(operand))
+        if self._outer and operand not in self._questions:
+            return self._outer.operand(operand)
+        if "." in operand:
+            return self._total(operand)
+        answer = self.get(operand)
+        if answer in (None, ""):
+            return self._gaps.get(operand) or self._gap_if_blank(operand)
+        number = decimals.number_of(answer)
+        return Gap.PENDING if number is None else number
 
-    def total(self, operand: str) -> Decimal | None:
+    def _gap_if_blank(self, name: str) -> Gap:
+        question = self._questions.get(name)
+        if question and (question.is_required or any(rule.applies(self) for rule in question.requirements)):
+            return Gap.PENDING
+        return Gap.LEFT_OUT
+
+    def cell_keys(self, operand: str) -> list[str]:
+        """Return the keys of the cells of `group.column` in a flattened form, where a group has the ids of its rows."""
+        name, _, column = operand.partition(".")
+        rows = self.get(name)
+        if not isinstance(rows, list):
+            return []
+        return [cell_key(name, row, column) for row in rows if isinstance(row, str)]
+
+    def _total(self, operand: str) -> Value:
         if operand not in self._totals:
             name, _, column = operand.partition(".")
-            rows, group = self.get(name), self._questions.get(name)
-            if group and group.columns:
-                cells = [row.get(column) for row in self.rows(name)]
+            group = self._questions.get(name)
+            cells: list[Value]
+            if not self.get(name):
+                cells = [self._gaps.get(name) or self._gap_if_blank(name)]
+            elif group and group.columns:
+                cells = [row.operand(column) for row in self.rows(name)]
             else:
-                # a flattened form has the ids of its rows, and `granted` reads the rows of a filed form
-                cells = [
-                    row.get(column) if isinstance(row, dict) else self.get(cell_key(name, row, column))
-                    for row in (rows if isinstance(rows, list) else ())
-                ]
-            self._totals[operand] = decimals.compute("sum", [decimals.number_of(each) for each in cells])
+                cells = [self.operand(key) for key in self.cell_keys(operand)]
+            self._totals[operand] = arithmetic.compute("sum", cells)
         return self._totals[operand]
+
+
+class _FiledScope(Scope):
+    """A filed application. What it lacks is unknown, because nobody is still typing."""
+
+    def operand(self, operand: str) -> Value:
+        value = super().operand(operand)
+        question = self._questions.get(operand)
+        if question and question.computed and isinstance(value, Decimal):
+            # an earlier release may have filed another value or none, and then this one has passed no limit
+            return value if value == decimals.number_of(self._given.get(operand)) else Gap.UNKNOWN
+        return Gap.UNKNOWN if value is Gap.PENDING else value
+
+
+class _GrantedScope(Scope):
+    """What an office grants. The officer enters a value that is unknown, and other formulas go on with it."""
+
+    def _needs_entry(self, name: str) -> bool:
+        return self._gaps.get(name) is Gap.UNKNOWN
+
+    def _value(self, question: Question) -> Any:
+        value = super()._value(question)
+        return self._given.get(question.name) if self._needs_entry(question.name) else value
+
+    def operand(self, operand: str) -> Value:
+        value = super().operand(operand)
+        return Gap.PENDING if value is Gap.UNKNOWN and self._needs_entry(operand) else value

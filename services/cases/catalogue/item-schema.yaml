@@ -570,6 +570,10 @@ $defs:
           difference: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
           quotient: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
           share: {type: array, minItems: 2, maxItems: 2, items: {type: string}}
+      # whether the formula converts %, ‰ and multiples such as 万元. `false` confirms that the bare numbers are meant
+      x-convert-units: {type: boolean}
+      # the answer identifies a person, so it is masked like an ID number
+      x-identifies: {type: boolean}
       # of the beginning of a period: the field with its end
       x-until: {type: string}
       # the shared list of which the answer is an entry

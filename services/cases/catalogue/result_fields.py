@@ -58,7 +58,7 @@ def names_in(description: Mapping[str, Any]) -> Iterator[str]:
     for name in description.get("result", {}).get("fields", ()):
         field = answers.get(name)
         is_text = field and kind_of(field) in ("text", "long-text", "code") and not field.keys() & {"const", "format"}
-        if not is_text:
+        if not is_text or field.get("x-identifies"):
             continue
         fact = field.get("x-known", "name")
         if fact == "name" or (fact == "company-name" and name in description["form"].get("required", ())):

@@ -11,6 +11,7 @@ from chassis.util import clock
 from onehall.contracts import typed
 from onehall.contracts.identity_documents import ID_NUMBER, KINDS, spelled
 from onehall.contracts.questions import ROW_ID, Answer, decimals
+from onehall.contracts.questions.arithmetic import Gap
 from onehall.contracts.questions.question import DECIMALS
 from services.cases.rules.case_number import filing_day
 
@@ -18,6 +19,7 @@ NOT_ASKED = "x-show-if"
 NOT_AFTER = "x-not-after"
 DOCUMENT = "x-document"
 TODAY = "today"
+NOT_COMPUTABLE = "computable"
 _ABOUT_OTHER_FIELDS = (NOT_ASKED, "x-show-within", "x-required", "x-computed", "readOnly", "x-until")
 
 
@@ -38,8 +40,13 @@ def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[
     """
     question, field = answer.question, answer.question.schema
     name, given = question.name, siblings.get(question.name)
+    if answer.needs_entry:
+        # like any other amount that is typed
+        field = {"x-minimum": "0", **field}
     if _is_missing(answer):
         yield [name], "required", True
+    elif answer.gap is Gap.UNKNOWN and has_unchecked_limit(answer):
+        yield [name], NOT_COMPUTABLE, True
     elif name not in siblings:
         return
     elif not answer.is_asked:
@@ -56,12 +63,18 @@ def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[
         yield [end], "x-not-before", given
 
 
+def has_unchecked_limit(answer: Answer) -> bool:
+    """Whether a computed question has a limit, but no value to compare with it."""
+    is_open = answer.is_asked and answer.value is None and answer.gap in (Gap.UNKNOWN, Gap.PENDING)
+    return is_open and not answer.question.schema.keys().isdisjoint(("x-minimum", "x-maximum"))
+
+
 def _is_missing(answer: Answer) -> bool:
     """Whether a required answer is missing in a way that `required` and `minItems` do not see."""
     field = answer.question.schema
     if answer.value == [] and field.get("type") == "array":
         return answer.is_asked and answer.is_required and not field.get("minItems")
-    return answer.value is None and answer.is_asked and field.get("x-required", False)
+    return answer.value is None and answer.is_asked and (answer.needs_entry or field.get("x-required", False))
 
 
 def wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:

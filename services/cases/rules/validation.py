@@ -19,8 +19,9 @@ from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.id_numbers import is_id_number
 from onehall.contracts.identity_documents import recognized
 from onehall.contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
+from onehall.contracts.questions.form import FiledApplication
 from onehall.contracts.telephones import telephone
-from services.cases.rules.answer_validation import broken_rules, has_rules
+from services.cases.rules.answer_validation import NOT_COMPUTABLE, broken_rules, has_rules, has_unchecked_limit
 from services.cases.rules.answer_validation import is_day as is_day
 
 MAX_BYTES = 65_536
@@ -126,12 +127,12 @@ SchemaValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped
 
 
 class FormValidator:
-    """Validates answers by their JSON Schema, and then by the rules of the typed model. `context` has the answers of
-    another form that computed values may read, as `granted` reads the application."""
+    """Validates answers by their JSON Schema, and then by the rules of the typed model. What an office grants may
+    compute with the `application`."""
 
-    def __init__(self, schema: dict[str, Any], context: Mapping[str, Any] | None = None) -> None:
+    def __init__(self, schema: dict[str, Any], application: FiledApplication | None = None) -> None:
         self.schema = schema
-        self._context = context or {}
+        self._application = application
         self._by_schema = SchemaValidator(schema, format_checker=FORMATS)
 
     @cached_property
@@ -140,6 +141,9 @@ class FormValidator:
 
     @cached_property
     def _with_rules(self) -> Form:
+        if self.computes:
+            # a formula needs the units of its operands, and whether they are required
+            return Form(self.form.questions, application=self._application)
         return Form({name: each for name, each in self.form.questions.items() if has_rules(each.schema)})
 
     @cached_property
@@ -168,14 +172,26 @@ class FormValidator:
         ]
 
     def walk_with_rules(self, answers: dict[str, Any]) -> Iterator[tuple[Answer, dict[str, Any]]]:
-        """Yield each answer that has rules beyond JSON Schema, with its object: its row, or the form."""
-        for each in self._with_rules.walk({**self._context, **answers}):
+        """Yield each answer that may have rules beyond JSON Schema, with its object: its row, or the form."""
+        for each in self._with_rules.walk(answers):
             yield each, answers[each.row.group.name][each.row.index] if each.row else answers
 
     def iter_errors(self, answers: Any) -> Iterator[ValidationError]:
         if errors := self.too_long(answers):
             yield from errors
             return
+        is_valid = True
+        for error in self._errors_of_answers(answers):
+            is_valid = False
+            yield error
+        if is_valid and self.computes and isinstance(answers, dict):
+            # the typed model reads only the simple rules of a schema, so it may wait for an answer that is not required
+            for answer, _ in self.walk_with_rules(answers):
+                if has_unchecked_limit(answer):
+                    path = answer.pointer.split("/")[1:]
+                    yield ValidationError(NOT_COMPUTABLE, path=path, validator=NOT_COMPUTABLE, validator_value=True)
+
+    def _errors_of_answers(self, answers: Any) -> Iterator[ValidationError]:
         yield from self._by_schema.iter_errors(answers)
         for answer, siblings in self.walk_with_rules(answers) if isinstance(answers, dict) else ():
             for path, rule, value in broken_rules(answer, siblings):

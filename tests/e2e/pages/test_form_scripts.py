@@ -19,6 +19,7 @@ from gateway.web.templates import STATIC
 from onehall.contracts.questions import Form
 from onehall.contracts.typed_forms import as_meant
 from tests.support.cases.company_item import company_answers, company_item, field, text
+from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.e2e.pages import SHARED
 from tests.support.gateway.applicant_client import KEY, FakeDraft
 from tests.support.gateway.fakes import CASE, FakeRpc, GatewayClient, make_gateway_client, web_session
@@ -87,7 +88,7 @@ def test_computed_values_agree_with_the_server(page: Page) -> None:
     typed = ("", "0", "1", "1.005", "-0.125", "3", "5万", "¥1,000.5", "５００元", "900719925474.01", "many")
     wan, forms, expected = field("", "", kind="amount", unit=text("万元", "wan")), [], []
     for (operation, kind), a, b in product(
-        (("sum", "amount"), ("product", "amount"), ("share", "decimal")), typed, typed
+        (("sum", "amount"), ("difference", "amount"), ("product", "amount"), ("share", "decimal")), typed, typed
     ):
         schema = {"properties": {"a": wan, "b": wan, "c": field("", "", kind=kind, computed={operation: ["a", "b"]})}}
         form = Form.of({"form": schema})
@@ -96,6 +97,24 @@ def test_computed_values_agree_with_the_server(page: Page) -> None:
         expected.append(form.asked(as_meant(schema, {"a": a, "b": b})).get("c", "—"))
     show_forms(page, forms)
     expect(page.locator("output")).to_have_text(expected)
+
+
+def test_units_and_unknown_values_agree_with_the_server() -> None:
+    item = subsidy_item()
+    gateway = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(), **FakeDraft(item).answers}))
+    gateway.cookies.set("onehall_web", "w-1")
+    changes = [("cost", "4"), ("has_refund", False), ("rate", 12), ("rate", 50), ("audit_cost", "7")]
+    changes += [("has_refund", True), ("refund", "100"), ("rate", None), ("has_refund", False), ("cost", None)]
+    answers = {}
+    with opened(gateway, f"/drafts/{KEY}/questions/1") as page:
+        for name, value in changes:
+            answers[name] = value
+            if isinstance(value, bool):
+                page.check(f"[name={name}][value={json.dumps(value)}]")
+            else:
+                page.fill(f"#{name}", str(value or ""))
+            computed = [answer.value or "—" for answer in Form.of(item).walk(answers) if answer.question.computed]
+            expect(page.locator("output[data-formula]")).to_have_text(computed)
 
 
 def test_questions_and_shares_follow_what_an_applicant_types() -> None:

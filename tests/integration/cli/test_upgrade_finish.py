@@ -8,9 +8,11 @@ from sqlalchemy import text
 
 from cli.common import process_status, unfinished_upgrade
 from cli.common.process_status import ProcessStatus
+from cli.doctor import doubtful_formulas
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import backward_compatibility, publishing, yaml_loader
 from services.cases.catalogue.source.file_validation import check_files
+from services.cases.catalogue.validation import formula_checks
 from services.cases.core.partners import store as partners
 from services.cases.core.partners.domain import FilingAgreement
 from tests.support.factories.encryption_keys import KEY
@@ -27,6 +29,7 @@ NEW_FEATURES = [
     "asks: {用途: {area: {title: 面积, kind: number}}}\ndocuments: {plan: {name: 方案, if: {area: {from: 500}}}}",
     "result: {name: 决定书, asks: {months: {title: 月数, kind: number}, paid: {title: 金额, product: [months, 50]}}}",
     "steps: [初审, {name: 公示, min_days: 5}]",
+    "asks: {证件: {passport: {title: 护照, identifies: true}}}",
     "steps: [初审, {name: 复审, another_officer: true}]",
 ]
 SITUATION = (
@@ -128,3 +131,23 @@ def test_an_item_that_other_systems_use_gets_a_warning_before_it_gains_an_array(
         session.execute(text("INSERT INTO system_choices VALUES ('adoption', 'parks-system')"))
     warned = ["parks-system, post" in onehall("catalogue", each, path)[2] for each in ("check", "publish", "check")]
     assert warned == [True, True, False]
+
+
+def test_a_released_formula_that_mixes_units_is_named_and_gets_no_new_version(onehall, monkeypatch, tmp_path):
+    asks = "asks:\n 金额:\n  spent: {title: 投入, kind: amount, unit: 万元}\n"
+    asks += "  aid:\n   title: 补贴\n   kind: amount\n   product: [spent, 0.1]\n"
+    path = write_source(tmp_path, asks, "mixed")
+    assert "convert_units" in onehall("catalogue", "publish", path)[2]
+    assert doubtful_formulas.find() == []
+    with monkeypatch.context() as previous_release:
+        previous_release.setattr(formula_checks, "list_errors", lambda _: [])
+        assert onehall("catalogue", "publish", path)[0] == 0
+    (finding,) = doubtful_formulas.find()
+    assert (finding.code, finding.values["items"]) == ("formulas-mix-units", "mixed (补贴)")
+
+    assert onehall("catalogue", "publish", path)[0] == 0
+    assert onehall("catalogue", "close", "mixed")[0] == 0
+    status, _, errors = onehall("catalogue", "publish", write_source(tmp_path, asks + "fee: 5", "mixed"))
+    assert (status, "convert_units" in errors) == (2, True)
+    assert onehall("catalogue", "publish", write_source(tmp_path, asks + "   convert_units: true", "mixed"))[0] == 0
+    assert doubtful_formulas.find() == []

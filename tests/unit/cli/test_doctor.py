@@ -360,6 +360,7 @@ def problems_with(monkeypatch, parts):
     for check in (
         "databases.check",
         "database_locks.find",
+        "doubtful_formulas.find",
         "expiries.find",
         "manual_repairs.find",
         "wrongly_issued_results.find",

@@ -26,6 +26,7 @@ FOUND_BY = (
     "commands/queues",
     "doctor/expiries",
     "doctor/places_file",
+    "doctor/doubtful_formulas",
     "doctor/manual_repairs",
     "doctor/initial_setup",
     "doctor/verified_identity",

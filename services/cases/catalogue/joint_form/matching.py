@@ -56,5 +56,6 @@ def _shape(field: Schema) -> list[Any]:
         "text" if kind == "long-text" else kind,
         labels,
         *map(field.get, _SAME),
+        bool(field.get("x-convert-units")),
         *(key in field for key in PARTNERS),
     ]

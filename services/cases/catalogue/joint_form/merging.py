@@ -50,6 +50,8 @@ def stricter_limits(field: Mapping[str, Any], uses: Sequence[Use]) -> dict[str, 
     }
     if pattern := next((each["pattern"] for each in schemas if "pattern" in each), None):
         limits["pattern"] = pattern
+    if any(schema.get("x-identifies") for schema in schemas):
+        limits["x-identifies"] = True
     if "enum" in field:
         limits["enum"] = [value for value in field["enum"] if all(value in e.get("enum", [value]) for e in schemas)]
         limits["x-labels"] = {value: text for value, text in field["x-labels"].items() if value in limits["enum"]}

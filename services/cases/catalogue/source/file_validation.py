@@ -31,7 +31,7 @@ from services.cases.catalogue.source.question_compiler import KEYWORDS, defaults
 from services.cases.catalogue.source.question_validation import errors_of_questions
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
-from services.cases.catalogue.validation import item_rules, rules
+from services.cases.catalogue.validation import formula_checks, item_rules, rules
 from services.cases.catalogue.validation.changed_parts import find_changes
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.memoized_validator import memoized_validator
@@ -111,6 +111,7 @@ def _compile_parts(read: list[ItemFile], published: Sequence[Description]) -> di
     """Return the published items and those of the files, without the ones that have errors."""
     others = Report([replace(file, items={}) for file in read if "parts" not in file.content])
     check_each(others)
+    _tolerate_published_formulas(others, published)
     broken = {error.item for error in others.errors}
     return {item["code"]: item for item in (*published, *others.descriptions) if item["code"] not in broken}
 
@@ -145,6 +146,7 @@ def check_each(report: Report) -> bool:
 
 def check_together(report: Report, published: Sequence[Description]) -> None:
     is_complete = check_each(report)
+    _tolerate_published_formulas(report, published)
     codes = [code for file in report.files for code in file.items]
     report.errors += [item_error(code, "$.code", "twice", code=code) for code in set(codes) if codes.count(code) > 1]
     others = [each for each in published if each["code"] not in codes]
@@ -162,6 +164,14 @@ def check_together(report: Report, published: Sequence[Description]) -> None:
     _check_copies(report, others, {each["code"]: each for each in published})
     for file in report.files:
         _check_codes_stay(report, file, published)
+
+
+def _tolerate_published_formulas(report: Report, published: Sequence[Description]) -> None:
+    """A folder with an unchanged file can still be published. If the file makes a new version, planning refuses it."""
+    broken = {error.item for error in report.errors}
+    known = {error for item in published if item["code"] in broken for error in formula_checks.list_errors(item)}
+    report.warnings += [error for error in report.errors if error in known]
+    report.errors = [error for error in report.errors if error not in known]
 
 
 def is_well_formed(source: Source) -> bool:
@@ -183,7 +193,7 @@ def _check_file(report: Report, file: ItemFile) -> None:
     description = file.items[code] = file.content | {"code": code}
     report.errors += _errors_of_description(description)
     report.warnings += _as_errors(code, find_ineffective(description, item_rules.item_schema()["$defs"]))
-    report.descriptions.append(description)
+    _add_description(report, description)
 
 
 def _check_source(report: Report, file: ItemFile, code: str, written: Source) -> None:
@@ -218,7 +228,15 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     for error in _errors_of_description(description):
         if removed.isdisjoint(_WORD.findall(error.translations.get("zh-Hans", error.reason))):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
-    report.descriptions.append(description | {"code": code})
+    _add_description(report, description | {"code": code})
+
+
+def _add_description(report: Report, description: Description) -> None:
+    report.descriptions.append(description)
+    # the checks of formulas rely on valid forms
+    if all(error.item != description["code"] for error in report.errors):
+        report.errors += formula_checks.list_errors(description)
+        report.warnings += formula_checks.list_warnings(description)
 
 
 def _errors_of_parts(code: str, parts: list[dict[str, Any]]) -> Iterator[ItemError]:

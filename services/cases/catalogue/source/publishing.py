@@ -19,7 +19,7 @@ from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.catalogue.store import NewVersion, PublishedVersion
-from services.cases.catalogue.validation import item_rules, rules
+from services.cases.catalogue.validation import formula_checks, item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error
 
 EDITED: Final = "edited"
@@ -138,7 +138,10 @@ def plan_files(database: Database, files: Iterable[ItemFile]) -> Plan:
         if by_code[code].is_source:
             return _outcome_of_source(content, code, before, stored)
         is_new = new_versions_of_files([content], {code: before} if before else {})
-        return NewVersion(content, digest(content), FILE) if is_new else None
+        if not is_new:
+            return None
+        formula_checks.require_converted_units(content)
+        return NewVersion(content, digest(content), FILE)
 
     return _make_plan(database, by_code, decide)
 
@@ -176,7 +179,9 @@ def _outcome_of_source(source: Source, code: str, before: PublishedVersion | Non
             online = before.is_online
         if (online or before.has_form) and (missing := missing_to_open(own)):
             raise BrokenCatalogue([item_error(code, f"$.{key}", "missing", name=key) for key in missing])
-    return _next_version(source, code, before, FILE, online=online)
+    version = _next_version(source, code, before, FILE, online=online)
+    formula_checks.require_converted_units(version.description)
+    return version
 
 
 def _make_plan(

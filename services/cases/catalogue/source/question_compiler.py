@@ -31,6 +31,8 @@ KEYWORDS: Final = {
     "list": "x-list",
     "row": "x-row-title",
     "decimals": "x-decimals",
+    "convert_units": "x-convert-units",
+    "identifies": "x-identifies",
 }
 """The keys of a question that become one keyword of its field."""
 _TEN_THOUSAND_YUAN: Final = {"zh-Hans": "万元", "en": "× 10,000 yuan"}
@@ -169,6 +171,9 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
         # a source may be written in traditional characters
         pairs = field[REWORDED].items()
         field[REWORDED] = {in_all_languages(old)["zh-Hans"]: in_all_languages(new)["zh-Hans"] for old, new in pairs}
+    if "x-unit" in field:
+        # the example is computed before the other texts get their languages
+        field["x-unit"] = in_all_languages(field["x-unit"])
     example = question.get("example", field["enum"][0] if field.get("enum") else example)
     if kind in DECIMALS and (number := decimals.number_of(_as_text(example))) is not None:
         example = decimals.canonical(number, field)

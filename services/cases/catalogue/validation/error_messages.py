@@ -231,6 +231,26 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "無法用 {field} 計算；請寫數字問題、數字列（如 holders.capital）或者常數",
         "cannot compute with {field}; name a number, a column of numbers (as in holders.capital) or a constant",
     ),
+    "units-unconverted": (
+        "单位不一致（{units}），又没有换算，结果会算错。请加上 convert_units: true；确实只用数字计算的，请写 false",
+        "單位不一致（{units}），又沒有換算，結果會算錯。請加上 convert_units: true；確實只用數字計算的，請寫 false",
+        "the units differ ({units}), and nothing converts them; add `convert_units: true`, or `false` if that is meant",
+    ),
+    "units-perhaps-converted": (
+        "单位（{units}）不会自动换算。如果公式里的固定数字不含换算，请加上 convert_units: true，否则请写 false",
+        "單位（{units}）不會自動換算。如果公式裡的固定數字不含換算，請加上 convert_units: true，否則請寫 false",
+        "the units ({units}) are not converted; add `convert_units: true`, or `false` if the constant allows for them",
+    ),
+    "units-converted-twice": (
+        "单位（{units}）已经自动换算。如果公式里的固定数字也是为了换算，请删掉它",
+        "單位（{units}）已經自動換算。如果公式裡的固定數字也是為了換算，請刪掉它",
+        "the units ({units}) are converted already; remove the constant if it is there to convert them",
+    ),
+    "operand-unasked": (
+        "不需要填写 {field} 的申请人算不出这一项，请给这一项加上相同的条件",
+        "不需要填寫 {field} 的申請人算不出這一項，請給這一項加上相同的條件",
+        "this is unknown for applicants who are not asked {field}; give it the same condition",
+    ),
     "units": (
         "单位不一致（{units}），请统一单位",
         "單位不一致（{units}），請統一單位",

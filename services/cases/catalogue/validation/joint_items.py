@@ -154,6 +154,10 @@ def _looser(answer: Description, asked: Description) -> str | None:
         return "x-kind"
     if "x-kind" in asked and decimals.unit_of(answer) != decimals.unit_of(asked):
         return "x-unit"
+    if "x-computed" in asked and bool(answer.get("x-convert-units")) != bool(asked.get("x-convert-units")):
+        return "x-convert-units"
+    if asked.get("x-identifies") and not answer.get("x-identifies"):
+        return "x-identifies"
     return _looser_keyword(answer, asked)
 
 

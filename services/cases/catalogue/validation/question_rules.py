@@ -8,7 +8,15 @@ from typing import Any, Final, get_args
 
 from onehall.contracts import typed
 from onehall.contracts.identity_documents import ID_NUMBER, KINDS
-from onehall.contracts.questions import Condition, Form, Kind, Question, conditional_documents, decimals
+from onehall.contracts.questions import (
+    Condition,
+    Form,
+    Kind,
+    Question,
+    conditional_documents,
+    decimals,
+    unit_conversion,
+)
 from onehall.contracts.questions.question import DECIMALS, questions_of
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
@@ -25,6 +33,7 @@ _KINDS_OF_KEYWORD: Final[Mapping[str, tuple[str, ...]]] = {
     **dict.fromkeys(("x-decimals", "x-minimum", "x-maximum", "x-unit", "x-computed"), DECIMALS),
     "x-kind": (*DECIMALS, "day-time", "rows"),
     "x-until": _DAYS,
+    "x-identifies": _NO_ROWS,
     "x-list": ("list",),
     "x-row-title": ("rows",),
     "x-known": tuple(kind for kind in _SINGLE if kind not in DECIMALS),
@@ -162,8 +171,12 @@ def _errors_of_operands(json_path: str, question: Question, readable: Form) -> E
             yield json_path, localize("operand", field=operand)
         elif operation not in ("product", "quotient"):
             units.add(decimals.unit_of(read.schema))
-    if len(units := units - {""}) > 1:
-        yield json_path, localize("units", units=", ".join(sorted(units)))
+    units.discard("")
+    converts = question.schema.get(unit_conversion.CONVERT_UNITS)
+    can_convert = len({unit_conversion.split_unit(unit)[1] for unit in units}) == 1
+    if len(units) > 1 and not (can_convert and converts):
+        message = "units-unconverted" if can_convert and converts is None else "units"
+        yield json_path, localize(message, units=", ".join(sorted(units)))
 
 
 def errors_of_references(description: Mapping[str, Any]) -> Errors:

@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any, Final
 
 from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.questions.form import FiledApplication
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
 from services.cases.core import store as cases
@@ -33,21 +34,34 @@ def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Det
     is_whole = details.granted is not None or bool(item.description.get("result", {}).get("complete"))
     errors = photo_errors(tx, case, item) if is_whole or details.with_photo else []
     granted: dict[str, Any] = {}
+    validator = item.system_validator if is_by_system else item.granted_validator
+    if validator.computes:
+        application = FiledApplication(item.form, cases.load_form(tx.session, case.number))
+        validator = validation.FormValidator(validator.schema, application)
     if is_whole or is_by_system:
-        validator = item.system_validator if is_by_system else item.granted_validator
-        if validator.computes:
-            validator = validation.FormValidator(validator.schema, cases.load_form(tx.session, case.number))
         granted = validation.as_filed(dict(details.granted or {}), validator)
         errors = [*validation.errors_in(granted, validator, POINTER), *errors]
     if not errors:
         errors = [*_expiry_errors(granted, filing_day(tx.now)), *_maximum_errors(tx, case, item, granted)]
     if errors:
         raise InvalidInput(errors)
+    if validator.computes and not (is_whole or is_by_system):
+        granted = _compute_from_application(tx, case, item, validator)
     fields = granted_in(item.description)
     return {
         name: money_format.normalized(fields[name], value) if name in fields else value
         for name, value in granted.items()
     }
+
+
+def _compute_from_application(
+    tx: Transaction, case: Case, item: ServiceItem, validator: validation.FormValidator
+) -> dict[str, Any]:
+    """Return what is granted if the office has nothing to add, for a client that sends no values."""
+    computed = validation.add_computed({}, validator)
+    if not validator.is_valid(computed) or any(_maximum_errors(tx, case, item, computed)):
+        return {}
+    return computed
 
 
 def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, Any]:
@@ -63,7 +77,8 @@ def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, 
 def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
     """Yield an error for each value above its upper limit. A question without an answer sets no limit."""
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
-    form = cases.load_form(tx.session, case.number) if limits else {}
+    # an earlier release may have filed the case without a computed limit
+    form = validation.add_computed(cases.load_form(tx.session, case.number), item.validator) if limits else {}
     for name, answer in limits.items():
         value, limit = money_format.number_in(granted[name]), money_format.number_in(form.get(answer))
         if limit is not None and (value is None or value > limit):

@@ -108,7 +108,7 @@ def _is_personal(field: Mapping[str, Any], value: object) -> bool:
     """Return whether this is the number of a person. Only `identity` searches for these: it rate-limits and logs
     that."""
     is_marked = "x-known" in field or "x-document" in field or kind_of(field) in _PERSONAL_KINDS
-    return is_marked or bool(id_number(str(value)))
+    return is_marked or bool(field.get("x-identifies") or id_number(str(value)))
 
 
 def save(session: Session, hashes: Mapping[str, Sequence[str]]) -> None:

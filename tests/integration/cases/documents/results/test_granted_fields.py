@@ -36,6 +36,7 @@ from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from tests.support.cases.company_item import company_item
 from tests.support.cases.places import read_places
+from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
@@ -102,6 +103,33 @@ def test_a_granted_amount_is_computed_from_what_the_officer_enters_and_from_the_
     assert office.approval_errors(number, granted={"months": 3, "subsidy": "1"}) == [("/granted/subsidy", "x-computed")]
     office.act(number, "approve", granted={"months": 3})
     assert office.read(number)["granted"] == {"months": 3, "subsidy": "4518.75"}
+
+
+@pytest.fixture
+def subsidies(cases_database):
+    own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
+    return Office(cases_database, Catalogue([ServiceItem(subsidy_item() | own)]))
+
+
+@pytest.mark.parametrize("details", [{"granted": {}}, {}], ids=["current client", "released client"])
+def test_a_payment_states_the_amount_that_follows_from_the_application(subsidies, details):
+    number = subsidies.accepted(LICENCE, rate=12)
+    subsidies.act(number, "approve", **details)
+    assert subsidies.read(number)["granted"] == {"pay": "960.00", "first": "480.00"}
+
+
+def test_an_officer_enters_an_unknown_amount_within_its_limits(subsidies):
+    number = subsidies.accepted(LICENCE)
+    for amount, rule in ((None, "required"), ("20001", "maximum"), ("-1", "minimum"), ("many", "format")):
+        assert subsidies.approval_errors(number, granted={"pay": amount}) == [("/granted/pay", rule)]
+    subsidies.act(number, "approve", granted={"pay": "¥1,000"})
+    assert subsidies.read(number)["granted"] == {"pay": "1000.00", "first": "500.00"}
+
+
+def test_a_client_that_sends_no_values_grants_no_unknown_amount(subsidies):
+    number = subsidies.accepted(LICENCE)
+    subsidies.act(number, "approve")
+    assert subsidies.read(number)["granted"] == {}
 
 
 def test_the_refunded_sum_is_on_every_form_of_the_result(office):

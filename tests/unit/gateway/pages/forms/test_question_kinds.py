@@ -14,6 +14,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from onehall.contracts.errors import Fault
 from services.cases.documents.results.views import spelling_of
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field
+from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.gateway.fakes import CASE
 from tests.support.gateway.staff_case import PAGE, staff
 
@@ -73,6 +74,17 @@ def test_an_officer_can_tick_each_cell_that_the_applicant_has_typed() -> None:
     assert 'value="holders-p1-share"' not in page
     assert "numbers.js" in page
     assert "numbers.js" not in staff()[1].get(PAGE).text
+
+
+@pytest.mark.parametrize(("answers", "has_box"), [({}, True), ({"rate": 12}, False)])
+def test_an_officer_gets_a_box_only_for_an_unknown_amount(answers: dict[str, int], has_box: bool) -> None:
+    case = CASE | {"status": "accepted", "form": {"cost": "0.8", "has_refund": False, "own": "8000.00", **answers}}
+    page = (
+        staff(file={"item": subsidy_item() | {"documents": []}, "case": case, "actions": ["approve"]})[1].get(PAGE).text
+    )
+    assert ('name="granted.pay"' in page) == has_box
+    assert (">960.00</output>" in page) != has_box
+    assert 'name="granted.first"' not in page
 
 
 def test_an_officer_can_grant_several_choices_and_an_entry_of_a_list() -> None:

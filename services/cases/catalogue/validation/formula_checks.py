@@ -1,0 +1,103 @@
+"""Finds valid formulas that probably give a wrong value, or none.
+
+These are not among `item_rules`, because a published item with such a formula must still be closed and restored.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any, Final
+
+from onehall.contracts.questions import Form, Question, decimals
+from onehall.contracts.questions.unit_conversion import CONVERT_UNITS, conversion_powers, find_unit
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.item_questions import walk_questions
+from services.cases.catalogue.validation.error_messages import item_error
+
+UNCONVERTED: Final = "units-unconverted"
+"""The only problem for which a new version is refused."""
+PERHAPS_CONVERTED: Final = "units-perhaps-converted"
+CONVERTED_TWICE: Final = "units-converted-twice"
+UNASKED_OPERAND: Final = "operand-unasked"
+
+
+@dataclass(frozen=True, slots=True)
+class FormulaProblem:
+    kind: str
+    question: Question
+    error: ItemError
+
+
+def find_problems(description: Mapping[str, Any]) -> Iterator[FormulaProblem]:
+    # a bundle has copies of its parts' formulas, which only the parts can correct
+    copied = {name for part in description.get("parts", ()) for name in part["fields"].values()}
+    for path, question, readable in walk_questions(description):
+        if not question.computed or path.split(".")[3] in copied:
+            continue
+        operation, operands = question.computed
+        units = [find_unit(read.schema) if read else "" for read in map(readable.question, operands)]
+        if kind := _check_units(question, operation, operands, units):
+            named = ", ".join(sorted({*units, find_unit(question.schema)} - {""}))
+            yield FormulaProblem(
+                kind, question, item_error(description["code"], f"{path}.x-computed", kind, units=named)
+            )
+        if path.startswith("$.form") and (name := _find_unasked_operand(question, operation, operands, readable)):
+            error = item_error(description["code"], f"{path}.x-computed", UNASKED_OPERAND, field=name)
+            yield FormulaProblem(UNASKED_OPERAND, question, error)
+
+
+def list_errors(description: Mapping[str, Any]) -> list[ItemError]:
+    return [problem.error for problem in find_problems(description) if problem.kind == UNCONVERTED]
+
+
+def list_warnings(description: Mapping[str, Any]) -> list[ItemError]:
+    return [problem.error for problem in find_problems(description) if problem.kind != UNCONVERTED]
+
+
+def require_converted_units(description: Mapping[str, Any]) -> None:
+    if errors := list_errors(description):
+        raise BrokenCatalogue(errors)
+
+
+def _check_units(question: Question, operation: str, operands: list[str], units: list[str]) -> str | None:
+    powers = conversion_powers(operation, find_unit(question.schema), units)
+    converts = question.schema.get(CONVERT_UNITS)
+    if not any(powers) or converts is False:
+        return None
+    needed = Decimal(1).scaleb(powers[0])
+    factors = _constant_factors(operation, operands)
+    if converts:
+        return CONVERTED_TWICE if needed in factors else None
+    if needed in factors:
+        return None
+    # from 万元 to 元, a factor of 1,000 may be a tenth with the conversion in it, but one of 0.1 cannot
+    if any((factor - 1) * (needed - 1) > 0 for factor in factors):
+        return PERHAPS_CONVERTED
+    return UNCONVERTED
+
+
+def _constant_factors(operation: str, operands: list[str]) -> list[Decimal]:
+    constants = [decimals.number_of(operand) for operand in operands]
+    if operation == "quotient" and constants[1]:
+        constants[1] = 1 / constants[1]
+    if operation not in ("product", "quotient"):
+        return []
+    return [abs(constant) for constant in constants if constant]
+
+
+def _find_unasked_operand(question: Question, operation: str, operands: list[str], readable: Form) -> str | None:
+    """Return an operand that cannot count as 0, and that is hidden from some who are asked the rest of the formula."""
+    if operation == "sum":
+        return None
+    names = [operand.partition(".")[0] for operand in operands]
+    conditions = {name: readable.questions[name].asked_if for name in names if name in readable.questions}
+    needed = operands[:1] if operation == "difference" else operands
+    for name in needed:
+        if name not in conditions:
+            continue
+        own = conditions[name].without(question.asked_if.names)
+        if any(own.without(other.names) for other in conditions.values()):
+            return name
+    return None
