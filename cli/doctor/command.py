@@ -47,8 +47,6 @@ SHORT_SECONDS = 3.0
 """How long the checks that read tables may take if a database is known to be locked or down."""
 
 MIN_FREE_BYTES = 1_000_000_000
-UNNUMBERED = {"235fa0e": "0.3.0", "761f833": "0.4.0"}
-"""The versions of the releases whose processes report only their commit."""
 
 
 @click.command()
@@ -161,7 +159,7 @@ def _about_processes(statuses: object) -> Iterator[Finding]:
 def _release_of(status: Mapping[str, Any]) -> tuple[str, str]:
     """Return the version and the commit of a process. One that reports no version is of a release before 0.5."""
     commit = str(status["commit"])[:12]
-    return str(status.get("version") or UNNUMBERED.get(commit[:7], "<0.5")), commit
+    return str(status.get("version") or "<0.5"), commit
 
 
 def _joined(releases: Iterable[tuple[str, str]], separator: str) -> dict[str, str]:

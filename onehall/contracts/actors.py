@@ -74,8 +74,7 @@ class Mandate:
         return replace(cls(**fields), items=tuple(fields.get("items", ())))
 
     def to_dict(self) -> dict[str, Any]:
-        # services of release 0.4 raise an error for the field `items`, even if it is empty
-        return {"item": self.item, "case": self.case} | ({"items": list(self.items)} if self.items else {})
+        return {"item": self.item, "case": self.case, "items": list(self.items)}
 
     @property
     def all_items(self) -> tuple[str, ...]:

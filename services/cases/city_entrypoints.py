@@ -71,12 +71,6 @@ class CityEntrypoints(CasesBase):
         ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))
 
     @rpc
-    def list_halls_without(self, region: str) -> list[str]:
-        """Return the halls whose officers do not handle cases of this region. Only gateways of previous releases call
-        this."""
-        return self.places.halls_without(region)
-
-    @rpc
     def list_halls_for(self, region: str) -> list[str]:
         """Return the halls whose officers are competent in this region. Anybody may know where halls are."""
         return [hall.code for hall in self.places.halls_for(region)]

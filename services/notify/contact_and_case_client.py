@@ -44,9 +44,8 @@ class Contact:
     letter: str = ""
     """`yes` if the person has a postal address, and empty otherwise. The address itself is given only to an officer who
     prints a letter."""
-    roles: tuple[str, ...] | None = None
-    """The roles that the person has now as a member of the staff of `department`. None if the API is an older version,
-    which does not say so. This happens during an upgrade."""
+    roles: tuple[str, ...] = ()
+    """The roles that the person has now as a member of the staff of `department`."""
     department: str | None = None
 
     @property
@@ -85,9 +84,6 @@ class Directory:
         Raise `DirectoryUnavailable`."""
         try:
             response = self._api.post("/api/v1/contacts/cases", {"numbers": sorted(numbers)})
-            if response.status_code == httpx2.codes.NOT_FOUND:
-                # during a rolling upgrade, the gateway may be older
-                return {}
             found = response.raise_for_status().json()
             helpers = {helper for fields in found.values() for helper in (fields.get("helpers") or {}).values()}
             names = {subject: each.name for subject, each in self._find(sorted(helpers)).items()} if helpers else {}
@@ -240,7 +236,7 @@ def _contact(fields: dict[str, Any]) -> Contact:
     addresses: dict[str, Any] = {
         each.address: fields.get(each.address) or "" for each in CHANNELS.values() if each.address
     }
-    roles = tuple(fields["roles"].split()) if "roles" in fields else None
+    roles = tuple(fields.get("roles", "").split())
     contact = Contact(locale=fields.get("locale"), name=fields.get("name") or "", **addresses)
     return replace(contact, roles=roles, department=fields.get("department") or None)
 

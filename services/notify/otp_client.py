@@ -66,9 +66,6 @@ class CodeClient:
         if not challenges:
             return {}
         response = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
-        if response.status_code == httpx2.codes.NOT_FOUND:
-            # a gateway of the previous release, during an upgrade
-            return {}
         found = response.raise_for_status().json()
         return {
             challenge: of(fields["address"], known_locale(fields.get("locale"))) for challenge, fields in found.items()

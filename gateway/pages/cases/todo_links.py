@@ -32,7 +32,7 @@ def without(waiting: list[dict[str, Any]], listed: FirstCases) -> FirstCases:
 
 
 def _with_kind(each: dict[str, Any]) -> dict[str, Any]:
-    """Give a step of the applicant a kind of its own. `cases` lists it as a correction, for earlier gateways."""
+    """Give a step of the applicant a kind of its own. `cases` lists it with the corrections."""
     return each | {"kind": "step", "name": each["step"], "missing": []} if "step" in each else each
 
 

@@ -29,6 +29,7 @@ class NewKeys:
 
 
 NEW_KEYS: Final = {
+    # Version skew with 0.5: its replicas refuse its own keys until an upgrade is finished, and cannot handle the newer
     "0.5.0": NewKeys(
         of_item=(
             *("documents.for_each", "documents.only_within", "parts.documents"),

@@ -237,7 +237,7 @@ def add_versions(session: Session, versions: Sequence[NewVersion], at: datetime)
 def _stored(content: dict[str, Any]) -> dict[str, Any]:
     """Return the content with a list of its granted fields, because `jsonb` does not keep the order of keys.
 
-    A withdrawn joint item hides its parts, because release 0.4 publishes nothing while an item has a closed part.
+    A withdrawn joint item has its parts under `withdrawn`, as release 0.5 has stored them.
     """
     if WITHDRAWN in content and "parts" in content:
         rest = {name: value for name, value in content.items() if name != "parts"}

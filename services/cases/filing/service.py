@@ -26,10 +26,8 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         form: dict[str, Any],
         idempotency_key: str | None = None,
         item_version: int | None = None,
-        needs_documents: bool = False,
         consents: list[str] | None = None,
         documents: list[str] | None = None,
-        id_number: str | None = None,
         declarations: list[str] | None = None,
         account: dict[str, Any] | None = None,
         seen: list[str] | None = None,
@@ -39,7 +37,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         one of the draft in which the same answers are saved.
 
         `account` is the response of `identity.get_known_facts` for the applicant. Consents need its ID number, and the
-        officer is shown where the form differs from it. Gateways of the previous release send only the `id_number`.
+        officer is shown where the form differs from it.
         """
         application = Application(
             item, form, idempotency_key, item_version, documents, consents, declarations, seen=seen or ()
@@ -53,8 +51,8 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
                 if before is None:
                     raise
                 return self._with_code(tx, before)
-        with self.transaction(id_number, account) as tx:
-            is_whole = needs_documents or documents is not None
+        with self.transaction(account=account) as tx:
+            is_whole = documents is not None
             filed = submission.submit_case(tx, filing, is_whole=is_whole, revision=revision)
             return self._with_code(tx, filed)
 

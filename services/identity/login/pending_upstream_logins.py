@@ -49,10 +49,8 @@ def save_arrival(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
         "channel": arrival.channel,
         "next": arrival.next,
         "request": arrival.request,
+        "needs_proof": arrival.needs_proof,
     }
-    if arrival.needs_proof:
-        # release 0.4 refuses unknown keys, and has no such arrivals
-        payload["needs_proof"] = True
     secret_hash = hash_secret(secret)
     encrypted = tx.keys.cipher(ARRIVALS).encrypt(json.dumps(payload).encode(), secret_hash.encode())
     store.add_arrival(tx.session, secret_hash, arrival.answer.upstream, encrypted, tx.now + LIFETIME)
@@ -88,8 +86,7 @@ def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
     match = account_matching.find_match(tx, person, document) if is_new else None
     may_be_staff = is_new and match is None and account_matching.may_be_staff(tx, known.answer)
     return {
-        # gateways of release 0.4 do not read `match`, and must offer the existing account
-        "why": Why.KNOWN if match else known.why,
+        "why": known.why,
         "match": account_matching.STAFF if may_be_staff else match,
         "upstream": known.answer.upstream,
         "label": upstream.label if upstream else {},

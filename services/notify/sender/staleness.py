@@ -36,8 +36,7 @@ def is_still_with(topic: Topic, recipient: str) -> bool:
     case_state = topic.case_state
     if topic.event == STEP_DUE:
         return case_state is None or case_state.step != {}
-    # during an upgrade, an older API may not say who has the case
-    if topic.event not in IN_WORK_DIGEST or case_state is None or case_state.handled_by is None:
+    if topic.event not in IN_WORK_DIGEST or case_state is None:
         return True
     if topic.event in _OF_THE_OFFICER:
         return case_state.assignee == recipient
@@ -49,7 +48,7 @@ def is_still_with(topic: Topic, recipient: str) -> bool:
 
 def is_still_for(topic: Topic, contact: Contact) -> bool:
     """Whether the recipient still has the role and the department for which this message is meant."""
-    if topic.event not in IN_WORK_DIGEST or contact.roles is None:
+    if topic.event not in IN_WORK_DIGEST:
         return True
     if topic.is_for_operators:
         return "operator" in contact.roles

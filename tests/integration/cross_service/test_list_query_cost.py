@@ -504,7 +504,7 @@ OF_AREAS = {
     *("list_staff_for_sheet", "list_invited_staff"),
 }
 """The lists that are tested together with the rest of their area."""
-IN_MEMORY = {"list_items", "list_halls_without", "list_halls_for"}
+IN_MEMORY = {"list_items", "list_halls_for"}
 
 
 def test_every_list_entrypoint_has_a_query_count_test():

@@ -380,9 +380,10 @@ def test_work_digest_lists_delay_and_assignee_of_each_open_case(notify_database,
         escalate(notify_database, replace(ESCALATED, number=number))
     notify_due(notify_database, staff)
     directory = Directory()
+    directory.roles = ("officer", "supervisor")
     directory.cases = {
-        "N-1": CaseState("accepted", late_days=2, officer="Li Na"),
-        "N-2": CaseState("submitted", late_days=5, officer=None),
+        "N-1": CaseState("accepted", late_days=2, officer="Li Na", handled_by="parks"),
+        "N-2": CaseState("submitted", late_days=5, officer=None, handled_by="parks"),
         "N-3": CaseState("closed"),
     }
     sender = sending.sender(
@@ -429,8 +430,8 @@ def test_work_digest_omits_reassigned_cases_and_lost_roles(notify_database, staf
         body = asyncio.run(news.find(claims[subject])).text.body
         return [number for number in directory.cases if number in body]
 
-    for directory.roles in (None, ("officer", "supervisor")):
-        assert (listed(officer), listed(supervisor)) == (["N-1"], ["N-1", "N-2"])
+    directory.roles = ("officer", "supervisor")
+    assert (listed(officer), listed(supervisor)) == (["N-1"], ["N-1", "N-2"])
     directory.roles = ()
     for subject in (officer, supervisor):
         with pytest.raises(NotWanted):

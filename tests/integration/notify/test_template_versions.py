@@ -134,10 +134,11 @@ def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monke
 
 
 @pytest.mark.parametrize("value", ["", "something"])
-def test_stored_templates_render_with_the_variables_of_earlier_releases(notify_database: Database, value: str) -> None:
-    """0.3 is the first release that renders stored templates, during an upgrade and after a rollback."""
-    known_to_0_3 = "number item department link progress missing until by due checked_by delivery valid_until"
-    variables = dict.fromkeys((*known_to_0_3.split(), *RATE), value)
+def test_stored_templates_render_with_the_variables_of_release_0_5(notify_database: Database, value: str) -> None:
+    """Version skew with 0.5: it renders our stored templates, during an upgrade and after a rollback."""
+    known = "number item department link progress missing until by due checked_by delivery valid_until"
+    known += " later_step place step successor time who hall starts_at queue_number counter"
+    variables = dict.fromkeys((*known.split(), *RATE), value)
     with notify_database.transaction() as session:
         template_versions.save_shipped(session)
         rows = session.execute(text("SELECT about, version, texts FROM wordings")).all()

@@ -208,10 +208,9 @@ def test_differing_commit_and_clock_are_reported():
     assert lines["clock of notify"].state == State.WRONG
 
 
-@pytest.mark.parametrize(
-    ("commit", "version"), [("761f833e1234", "0.4.0"), ("235fa0e91234", "0.3.0"), ("unknown", "<0.5")]
-)
-def test_a_process_that_reports_no_version_is_named_by_its_commit(commit, version):
+def test_a_process_that_reports_no_version_is_named_by_its_commit():
+    commit = "761f833e1234"
+    version = "<0.5"
     lines = by_name(_about_processes([status_of("cases", commit=commit), status_of("cases", version="0.5.0")]))
     both = dict(sorted({version: commit, "0.5.0": "1a2b3c"}.items()))
     assert (

@@ -81,8 +81,7 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
         raise InvalidInput([validation.field_error("/day", "format", "date")])
     if store.count_waiting(tx.session, applicant.subject, offered.code) >= MAX_WAITING:
         raise InvalidInput([validation.field_error("/day", "maxItems", MAX_WAITING)])
-    # replicas of the previous release read `since`
-    data = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
+    data = {"applicant": applicant.subject, "item": offered.code}
     key = f"{applicant.subject} {offered.code} {day}"
     job_scheduler.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, data)
 

@@ -12,7 +12,7 @@ from stdnum import numdb
 from chassis.domain import places
 from chassis.domain.places import UNKNOWN, Contact, Hall
 from chassis.util.chinese_scripts import to_traditional
-from onehall.contracts.regions import is_within, significant
+from onehall.contracts.regions import significant
 
 _YEAR_RANGE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
 
@@ -51,10 +51,6 @@ class Places(places.Places):
         halls = [hall for hall in self.halls.values() if hall.hosts(department)]
         regions = dict.fromkeys(self.regions_of(department) or (hall.region for hall in halls))
         return list(regions), [hall for hall in halls if hall.region in regions]
-
-    def halls_without(self, region: str) -> list[str]:
-        """Return the codes of the halls whose officers do not see cases of this region."""
-        return [hall.code for hall in self.halls.values() if not is_within(region, hall.region)]
 
     def name_of(self, region: str) -> dict[str, str]:
         """Return the city's name for the region, else the one in the national list, else the code."""

@@ -20,17 +20,14 @@ class JointEntrypoints(CasesBase):
         form: dict[str, Any],
         idempotency_key: str | None = None,
         item_version: int | None = None,
-        needs_documents: bool = False,
         documents: list[str] | None = None,
         consents: list[str] | None = None,
-        id_number: str | None = None,
         declarations: list[str] | None = None,
         account: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
         """File a joint case.
 
-        `account` is the response of `identity.get_known_facts` for the applicant. Gateways of the previous release send
-        only the `id_number`.
+        `account` is the response of `identity.get_known_facts` for the applicant.
         """
         application = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
         begun = self._open_item(item, item_version)
@@ -42,8 +39,8 @@ class JointEntrypoints(CasesBase):
                 if before is None:
                     raise
                 return joint_case_file.with_documents(tx, before)
-        with self.transaction(id_number, account) as tx:
-            filed = commands.submit_joint_case(tx, joint_filing, is_whole=needs_documents or documents is not None)
+        with self.transaction(account=account) as tx:
+            filed = commands.submit_joint_case(tx, joint_filing, is_whole=documents is not None)
             return joint_case_file.with_documents(tx, filed)
 
     @rpc

@@ -84,7 +84,6 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
     for case in cases:
         item = tx.item(case.item, case.item_version)
         if case.awaits_applicant:
-            # gateways of the previous release do not know `step`, and offer nothing
             step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
             if item.procedure.step(case.step, case.status).takes_files:
                 step["step_with_files"] = case.step

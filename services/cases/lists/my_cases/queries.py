@@ -138,9 +138,8 @@ def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for case, named in cases:
         item = tx.item(case.item, case.item_version)
         if case.awaits_applicant:
-            # gateways of the previous release do not know `step`, and show its name as the thing that is missing
             step = item.awaited_name(case.step, case.status)
-            about = {"number": case.number, "named": named, "missing": [step], "step": step}
+            about = {"number": case.number, "named": named, "step": step}
             yield _entry(domain.CORRECT, tx.catalogue, case.item, None, **about)
             continue
         if case.status not in states.AWAITING:

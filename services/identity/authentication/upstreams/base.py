@@ -288,8 +288,8 @@ CHECKED_ADDRESSES = "whether it has checked with a code the phone numbers and em
 
 
 def added(default: Any, description: str) -> Any:
-    """Declare a setting that a released kind gains. Release 0.4 cannot open a login with an unknown key among its
-    encrypted settings, so this one is stored beside them, in plain text. It must not be a secret."""
+    """Declare a setting that is stored in plain text beside the encrypted ones, where release 0.5 has put it. It must
+    not be a secret."""
     return Field(default=default, description=description, json_schema_extra=_ADDED)
 
 

@@ -17,12 +17,6 @@ PURPOSE = "upstream-answers"
 LIFETIME = timedelta(minutes=2)
 _MINUTE = timedelta(minutes=1)
 
-_RELEASED = (
-    *("subject", "name", "document", "has_shown_face", "phone", "email", "signed_in_at", "has_two_factors"),
-    *("groups", "session", "renewal"),
-)
-"""The fields of `Person` that release 0.4 knows. Its replicas read new responses during an upgrade and refuse any other
-key. So newer fields travel as JSON inside `session`, which they never read."""
 _WRAPPED = "json:"
 
 
@@ -61,16 +55,13 @@ def decrypt(cipher: Cipher, encrypted: str, now: datetime) -> UpstreamResponse |
 
 
 def pack(response: UpstreamResponse) -> bytes:
-    payload = asdict(response)
-    person = payload["person"]
-    newer = {name: person.pop(name) for name in list(person) if name not in _RELEASED}
-    person["session"] = _WRAPPED + json.dumps(newer | {"session": person["session"]})
-    return json.dumps(payload, default=datetime.isoformat).encode()
+    return json.dumps(asdict(response), default=datetime.isoformat).encode()
 
 
 def unpack(packed: bytes) -> UpstreamResponse:
     payload: dict[str, Any] = json.loads(packed)
     person = payload.pop("person")
+    # Version skew with 0.5: it sends some fields as JSON inside `session`
     if (person["session"] or "").startswith(_WRAPPED):
         wrapped = json.loads(person["session"].removeprefix(_WRAPPED))
         person |= {each.name: wrapped[each.name] for each in fields(Person) if each.name in wrapped}

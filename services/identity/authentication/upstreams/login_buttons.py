@@ -9,7 +9,6 @@ from typing import Any
 
 from chassis.db.database import Session
 from services.identity.authentication.upstreams import store
-from services.identity.authentication.upstreams.domain import AGE_MARGIN, UNKNOWN_AGE
 
 CACHE_TTL_SECONDS = 25.0
 """For how many seconds the upstreams are cached. A timer of the service reads them more often. If the timer is late, a
@@ -53,6 +52,4 @@ def offered(session: Session, *, needs_fresh: bool, max_age: timedelta | None = 
         return {}
     if needs_fresh or max_age is None:
         return {"upstreams": shown, "needs_fresh": needs_fresh}
-    # gateways of release 0.4 do not read `max_age`
-    is_short = max_age < UNKNOWN_AGE + AGE_MARGIN
-    return {"upstreams": shown, "needs_fresh": is_short, "max_age": int(max_age.total_seconds())}
+    return {"upstreams": shown, "needs_fresh": False, "max_age": int(max_age.total_seconds())}

@@ -30,12 +30,6 @@ _LIKE_CODE: Final = re.compile(r"\w{2}\d{6}\w{8,12}", re.ASCII)
 _PURPOSES: Final = {OFFICER: access.HANDLING, CLERK: access.COUNTER}
 
 
-def find_applicant(call: Call, number: object) -> str | None:
-    """Do the same as `find_applicants`, and return the first account or None. Only gateways of earlier releases call
-    this."""
-    return next(iter(find_applicants(call, number)), None)
-
-
 def find_applicants(call: Call, number: object) -> list[str]:
     """Return the permanent ids of the accounts that belong to this ID number or phone number. The first is the one that
     has confirmed it. Others were opened for its owner by partners (`unclaimed_accounts`).

@@ -7,6 +7,5 @@ from services.identity.people.person_search import commands
 
 
 class PersonSearchEntrypoints(IdentityBase):
-    find_applicant = rpc_with_call(commands.find_applicant)
     find_applicants = rpc_with_call(commands.find_applicants)
     find_companies = rpc_with_call(commands.find_companies)

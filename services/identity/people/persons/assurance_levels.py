@@ -28,7 +28,7 @@ from services.identity.people.persons import account_merge
 from services.identity.people.persons.contact_in_use_notices import notify_holder
 from services.identity.people.persons.encrypted_registry_requests import RegistryRequest
 from services.identity.people.persons.id_documents import name_errors
-from services.identity.people.persons.registry_client import Outcome, Registry
+from services.identity.people.persons.registry_client import Outcome
 from services.identity.people.persons.tables import registry_checks
 
 MAX_CHECKS = 5
@@ -119,16 +119,6 @@ def finish_check(tx: Transaction, question: RegistryRequest, outcome: Outcome) -
     if outcome is Outcome.MATCH:
         store.raise_level(tx.session, subject, CHECKED, REGISTRY, None, tx.now)
     return {"outcome": str(outcome), "level": _require_account(tx.session, subject).assurance}
-
-
-def check_registry(call: Call, registry: Registry, entered: str | None) -> dict[str, Any]:
-    """Ask the population register here, and wait for it. Only gateways of the previous release need this."""
-    with call.transaction() as tx:
-        question = begin_check(tx, entered)
-    # ask the register outside of any transaction, because the response may take seconds
-    outcome = registry.check(question.name, question.number, question.kind)
-    with call.transaction() as tx:
-        return finish_check(tx, question, outcome)
 
 
 def _document(tx: Transaction, account: Account, entered: str | None) -> tuple[str, str]:

@@ -30,7 +30,7 @@ from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT, HALL_ACCO
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.persons.account_merge import merge_unclaimed_at_counter
 from services.identity.people.persons.id_documents import Card, read_card
-from services.identity.people.persons.registry_client import Outcome, Registry
+from services.identity.people.persons.registry_client import Outcome
 
 OPENED = "opened-at-counter"
 _HAS_ACCOUNT = Fault(pointer="/id_number", rule="unique", value="account")
@@ -45,7 +45,7 @@ def serve_card(call: Call, id_number: object) -> dict[str, Any]:
     return proof
 
 
-def register_at_counter(call: Call, registry: Registry | None, id_number: object, name: object) -> dict[str, Any]:
+def register_at_counter(call: Call, id_number: object, name: object) -> dict[str, Any]:
     """Open an account for a person at the counter, with the data on their card. Return a proof that its owner is at the
     counter, in the form of `prove_by_id_number`.
 
@@ -62,9 +62,7 @@ def register_at_counter(call: Call, registry: Registry | None, id_number: object
     - `/name` `registered`: the population register has another name for the number.
     """
     card = begin_at_counter(call, id_number, name)
-    kind, number = card.document
-    # if the register does not respond, it is enough that the clerk has seen the card
-    return finish_at_counter(call, card, registry.check(card.name, number, kind) if registry else None)
+    return finish_at_counter(call, card, None)
 
 
 def begin_at_counter(call: Call, id_number: object, name: object) -> Card:

@@ -48,7 +48,7 @@ def register_at_counter(
         card = Card((request.kind, request.number), request.name)
         return counter_registration.finish_at_counter(call, card, outcome_of(call.keys, round_trip))
     if settings.registry_url is None:
-        return counter_registration.register_at_counter(call, None, id_number, name)
+        return counter_registration.register_at_counter(call, id_number, name)
     card = counter_registration.begin_at_counter(call, id_number, name)
     request = RegistryRequest(card.name, *card.document, {"clerk": call.actor.subject})
     return {"question": encrypt_request(call.keys, RegistryAccess.of(settings), request, call.now)}

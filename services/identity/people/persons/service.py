@@ -4,7 +4,6 @@ their account."""
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import cache
 from typing import Any
 
 from chassis.runtime.rpc import rpc
@@ -39,8 +38,6 @@ from services.identity.people.persons import (
 )
 from services.identity.people.persons.company_registry_client import company_registry
 from services.identity.people.persons.encrypted_registry_requests import RegistryAccess, RoundTrip
-from services.identity.people.persons.registry_client import Registry, open_registry
-from services.identity.settings import IdentitySettings
 
 _PLAIN_EMAIL_BATCH = 500
 """How many email addresses that builds before release 0.1 stored as plaintext are encrypted at a time."""
@@ -69,23 +66,15 @@ class PersonEntrypoints(IdentityBase):
         return shown | {"registry": self.settings.registry_url is not None}
 
     @rpc
-    def check_registry(
-        self, id_number: str | None = None, asked: RoundTrip | None = None, name: str | None = None
-    ) -> dict[str, Any]:
-        if asked is None:
-            # a gateway of the previous release cannot forward the request to the register
-            return assurance_levels.check_registry(self._call(), _registry(self.settings), id_number)
+    def check_registry(self, id_number: str | None, asked: RoundTrip, name: str | None = None) -> dict[str, Any]:
         return population_registry_checks.check_registry(self._call(), self.settings, id_number, asked, name)
 
     raise_assurance = rpc_with_call(assurance_levels.raise_at_counter)
     prove_presence = rpc_with_call(counter_registration.serve_card)
 
     @rpc
-    def register_at_counter(self, id_number: str, name: str, asked: RoundTrip | None = None) -> dict[str, Any]:
-        if asked is not None:
-            return population_registry_checks.register_at_counter(self._call(), self.settings, id_number, name, asked)
-        registry = _registry(self.settings) if self.settings.registry_url is not None else None
-        return counter_registration.register_at_counter(self._call(), registry, id_number, name)
+    def register_at_counter(self, id_number: str, name: str, asked: RoundTrip) -> dict[str, Any]:
+        return population_registry_checks.register_at_counter(self._call(), self.settings, id_number, name, asked)
 
     @rpc
     def claim_company(self, credit_code: str, asked: RoundTrip) -> dict[str, Any]:
@@ -140,12 +129,3 @@ class PersonEntrypoints(IdentityBase):
         almost no time."""
         with self._transaction() as tx:
             persons.encrypt_plain_emails(tx.session, tx.keys.vault, _PLAIN_EMAIL_BATCH)
-
-
-# cache one client of the population register for the whole process, with its token and connections. A service object
-# exists only for one call
-@cache
-def _registry(settings: IdentitySettings) -> Registry:
-    """Return the client of the population register. Raise `ServiceUnavailable` if the settings name no register."""
-    access = RegistryAccess.of(settings)
-    return open_registry(access.url, access.client_id, access.secret)

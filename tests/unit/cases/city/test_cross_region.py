@@ -57,7 +57,6 @@ def test_item_is_open_to_regions_within_its_scope(scope, near, province, abroad)
 def test_hall_staff_are_notified_only_of_cases_of_their_region():
     notified = {hall.code for hall in DIRECTORY.halls_for(GUANGAN)}
     assert notified == {"civic-centre"}
-    assert set(DIRECTORY.halls_without(GUANGAN)) == DIRECTORY.halls.keys() - notified
     assert {hall.code for hall in DIRECTORY.halls_for("")} == DIRECTORY.halls.keys(), (
         "without a region, the whole department is responsible"
     )

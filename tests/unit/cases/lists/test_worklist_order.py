@@ -13,7 +13,7 @@ NUMBER = "202603020000000019"
 
 
 @given(st.integers(0, 3), st.none() | st.dates(date(1900, 1, 1), date(2900, 12, 31)))
-def test_cursor_round_trips_and_is_readable_by_the_previous_release(turn, due_on):
+def test_cursor_round_trips_and_is_a_day_and_a_number(turn, due_on):
     position = Position(turn, due_on, NUMBER)
     assert worklist_order.read(str(position)) == position
     assert is_date_and_number(str(position))
@@ -25,7 +25,7 @@ def test_any_day_is_read_as_a_position(day):
     assert (position.turn in range(4), position.number) == (True, NUMBER)
 
 
-def test_cursors_of_the_previous_release_are_accepted():
+def test_cursors_of_release_0_3_are_accepted():
     assert worklist_order.read(f"2026-03-02 {NUMBER}") == Position(worklist_order.TODAY, date(2026, 3, 2), NUMBER)
     assert worklist_order.read(f" {NUMBER}") == Position(worklist_order.TODAY, None, NUMBER)
     assert worklist_order.read(None) == Position()

@@ -78,7 +78,7 @@ def test_who_registered_earlier_is_asked_for_that_account(upstream, match):
             persons.save(session, d.vault, account.subject, Particulars(email=person.email), d.now)
     arrival = upstream.go_on(upstream.come_back(person)["arrival"])["arrival"]
     assert upstream.account_of(person) is None, "a plain 'continue' makes no second account"
-    assert (upstream.why(arrival), upstream.page(arrival)["match"]) == ("known", match)
+    assert (upstream.why(arrival), upstream.page(arrival)["match"]) == ("new", match)
     d.account = account
     d.sign_in(account)
     upstream.connect(arrival)
@@ -206,7 +206,7 @@ def test_joining_confirms_no_number_and_opens_an_account_from_a_counter(upstream
     d = upstream.driver
     for target in ("registered", "counter"):
         person = upstream.person(name=new_name())
-        counter_registration.register_at_counter(d.as_call(clerk), None, person.document[1], person.name)
+        counter_registration.register_at_counter(d.as_call(clerk), person.document[1], person.name)
         made = make_new(upstream, upstream.come_back(person)["arrival"])
         surviving = registered(d, person.name).username if target == "registered" else person.document[1]
         assert run("user", "join", made.username, surviving, "--yes")[0] == 0

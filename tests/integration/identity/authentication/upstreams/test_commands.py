@@ -16,7 +16,6 @@ from services.identity.authentication.upstreams import commands, store, verifyin
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.accounts.roles import Post
 from tests.support.fakes.staff_oidc_provider import command, provider
-from tests.support.identity.external_login_settings import RELEASED
 from tests.support.identity.offices import OFFICER, office
 
 __all__ = ("command", "office", "provider")
@@ -88,14 +87,10 @@ def test_trailing_slash_mismatch_reports_the_providers_issuer(provider, command)
     assert command("upstream", "show", "slash")[::2] == (2, "onehall: there is no such upstream: slash\n")
 
 
-def test_the_previous_release_finds_only_settings_that_it_knows(provider, command):
+def test_plain_text_settings_are_saved_and_shown(provider, command):
     command("upstream", "add", provider.name, "--set", "acr_values=2", "--set", "are_addresses_checked=false")
     settings = shown(command, provider.name)["settings"]
     assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", False)
-    with provider.driver.database.transaction() as session:
-        encrypted = store.get(session, provider.name).options
-    decrypted = provider.driver.keys.cipher("upstreams").decrypt(encrypted, provider.name.encode())
-    assert set(json.loads(decrypted)) == set(RELEASED["openid"].split())
 
 
 @pytest.mark.no_retry

@@ -65,7 +65,7 @@ def test_the_owner_of_a_known_number_connects_it_once(upstream):
 @pytest.mark.parametrize("has_shown_face", [True, False])
 def test_the_account_from_a_counter_opens_once_or_stays_closed(upstream, clerk, has_shown_face):
     d, number = upstream.driver, new_id_number()
-    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), number, NAME)
     with d.database.transaction() as session:
         opened = persons.find(session, d.vault, "id_number", number)
     person = upstream.person(document=("id_number", number), has_shown_face=has_shown_face)

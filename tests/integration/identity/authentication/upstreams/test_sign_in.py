@@ -162,7 +162,7 @@ def test_linking_an_account_without_id_number_raises_its_level(upstream):
 
 def test_counter_account_is_linked_after_face_verification(upstream, clerk):
     d, number = upstream.driver, new_id_number()
-    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), number, NAME)
     with d.database.transaction() as session:
         opened = persons.find(session, d.vault, "id_number", number)
     person = upstream.person(document=("id_number", number), has_shown_face=True)
@@ -172,7 +172,7 @@ def test_counter_account_is_linked_after_face_verification(upstream, clerk):
 
 def test_without_face_verification_a_clerk_merges_the_accounts(upstream, clerk):
     d, number = upstream.driver, new_id_number()
-    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), number, NAME)
     arrival = upstream.come_back(upstream.person(document=("id_number", number)))["arrival"]
     assert upstream.why(arrival) == "counter"
     made = upstream.go_on(arrival)["subject"]

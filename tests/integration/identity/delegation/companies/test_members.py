@@ -253,9 +253,9 @@ def test_a_company_cannot_get_a_password(driver, company):
         session.execute(text("UPDATE accounts SET password_hash = 'x' WHERE subject = :of"), {"of": company})
 
 
-def test_a_family_mandate_is_sent_with_the_fields_that_release_4_knows():
+def test_a_mandate_survives_an_rpc():
     family, handler = (Actor("a", "web", mandate=each) for each in (Mandate("food"), Mandate(items=("food", "sign"))))
-    assert fields_of(family)["mandate"] == {"item": "food", "case": None}
+    assert Actor.from_dict(fields_of(family)) == family
     assert Actor.from_dict(fields_of(handler)) == handler
 
 

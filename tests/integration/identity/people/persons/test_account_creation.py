@@ -45,6 +45,7 @@ from services.identity.people.persons.tables import registrations
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import PASSWORD, race
+from tests.support.identity.registry_check import check_registry
 
 SENDER = Actor("notify", "notify", scopes=("codes",))
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
@@ -415,7 +416,7 @@ class Register:
 
 
 def check(driver, account, register, id_number=None):
-    return assurance_levels.check_registry(driver.as_call(actor_of(account)), register, id_number)
+    return check_registry(driver.as_call(actor_of(account)), register, id_number)
 
 
 def level_of(driver, account):
@@ -534,7 +535,7 @@ def test_only_a_person_for_themselves_has_an_account(driver, actor):
             with pytest.raises(NotPermitted):
                 ask(driver.tx(session, actor))
     with pytest.raises(NotPermitted):
-        assurance_levels.check_registry(driver.as_call(actor), Register(Outcome.MATCH), None)
+        check_registry(driver.as_call(actor), Register(Outcome.MATCH), None)
     with pytest.raises(NotPermitted):
         account_closure.close_account(driver.as_call(actor), PASSWORD)
 

@@ -141,7 +141,7 @@ def test_a_late_case_follows_when_a_clerk_reads_the_card_again(driver, clerk):
 def test_a_clerk_gives_the_account_to_a_person_who_has_no_other(driver, clerk):
     number = new_id_number()
     (opened,) = find_or_open(driver, card(number))
-    proof = counter_registration.register_at_counter(driver.as_call(clerk), None, number, NAME)
+    proof = counter_registration.register_at_counter(driver.as_call(clerk), number, NAME)
     assert proof["name"] == "陈*英"
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "id_number", number) == opened.subject

@@ -30,11 +30,12 @@ from services.identity.people.access_disputes.commands import report_look
 from services.identity.people.access_disputes.queries import list_own
 from services.identity.people.account_recovery import assisted, password_reset
 from services.identity.people.account_recovery.store import find_person
-from services.identity.people.persons import assurance_levels, counter_registration
+from services.identity.people.persons import counter_registration
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.counter import join, save_unverified_id_number
 from tests.support.identity.oauth_driver import race
+from tests.support.identity.registry_check import check_registry
 
 NAME = "陈秀英"
 NEW = "blauer Regenschirm am Montag"
@@ -62,7 +63,12 @@ class Register:
 
 
 def register(driver, clerk, number, name=NAME, registry=None):
-    return counter_registration.register_at_counter(driver.as_call(clerk), registry, number, name)
+    call = driver.as_call(clerk)
+    if registry is None:
+        return counter_registration.register_at_counter(call, number, name)
+    card = counter_registration.begin_at_counter(call, number, name)
+    kind, number = card.document
+    return counter_registration.finish_at_counter(call, card, registry.check(card.name, number, kind))
 
 
 def errors_of(driver, clerk, number, name=NAME, registry=None):
@@ -342,7 +348,7 @@ def test_name_and_number_alone_open_nothing(driver, opened):
     belong together."""
     account = driver.register()
     own = Actor(account.subject, "web")
-    checked = assurance_levels.check_registry(driver.as_call(own), Register(Outcome.MATCH), opened)
+    checked = check_registry(driver.as_call(own), Register(Outcome.MATCH), opened)
     assert checked == {"outcome": "no-match", "level": 1}
     assert holder_of(driver, opened) != account.subject
 

@@ -16,10 +16,11 @@ from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands as mandates
 from services.identity.people.account_recovery.store import find_person
-from services.identity.people.person_search.commands import find_applicant
+from services.identity.people.person_search.commands import find_applicants
 from services.identity.people.persons import assurance_levels, personal_data_export
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.registry_check import check_registry
 
 CLERK = Actor("carla", "hall", "hall", roles=("clerk",))
 OFFICER = Actor("dana", "web", roles=("officer",), department="civil-affairs")
@@ -51,7 +52,7 @@ def person(account):
 def test_whoever_has_it_confirmed_is_found_by_it_everywhere(driver, kind):
     account, (number, as_on_card) = driver.register(), new_document(kind)
     assert raise_at_counter(driver, account, as_on_card)["level"] == 3
-    assert find_applicant(driver.as_call(OFFICER), number) == account.subject
+    assert find_applicants(driver.as_call(OFFICER), number) == [account.subject]
     clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
     assert prove_by_id_number(driver.as_call(clerk), as_on_card)["name"] == "T***n"
     with driver.database.transaction() as session:
@@ -117,7 +118,7 @@ class Register:
 @pytest.mark.parametrize(("outcome", "level"), [(Outcome.MATCH, 2), (Outcome.NOT_KEPT, 1)])
 def test_the_register_confirms_a_document_of_a_kind_that_it_covers(driver, outcome, level):
     account, (number, as_on_card), register = driver.register(), new_document("taiwan_permit"), Register(outcome)
-    checked = assurance_levels.check_registry(driver.as_call(person(account)), register, as_on_card)
+    checked = check_registry(driver.as_call(person(account)), register, as_on_card)
     assert checked == {"outcome": outcome, "level": level}
     assert register.asked == [("taiwan_permit", number)]
 

@@ -40,7 +40,7 @@ def accesses_to(driver, subject):
 
 def test_the_response_does_not_reveal_whether_there_was_an_account(driver, bank, clerk):
     known, new = new_id_number(), new_id_number()
-    counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), known, NAME)
     found = [identify_for_partner(driver.as_call(bank), number, NAME) for number in (known, new, new)]
     assert found[1] == found[2]
     for each, number in zip(found, (known, new, new), strict=True):
@@ -66,7 +66,7 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
     number, known, unknown = (new_id_number() for _ in range(3))
     call = driver.as_call(bank)
     subject = identify_for_partner(call, number, NAME)["subject"]
-    counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), known, NAME)
     attempts = ((number, NAME), (number, "陈秀兰"), (known, NAME), (unknown, NAME))
     assert [get_applicant_match(call, *each, subject) for each in attempts] == [True, False, False, False]
     assert ("partner", "look-up", None) in accesses_to(driver, subject)
@@ -78,7 +78,7 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
 @pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
 def test_a_wrong_name_is_refused_and_attempts_are_rate_limited(driver, bank, clerk):
     number = new_id_number()
-    counter_registration.register_at_counter(driver.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), number, NAME)
     call = driver.as_call(bank)
     subject = identify_for_partner(call, number, NAME)["subject"]
     for _ in range(PARTNER_PERSON.burst):

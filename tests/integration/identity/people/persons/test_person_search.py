@@ -11,7 +11,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.rate_limits.domain import PERSON_SEARCH
-from services.identity.people.person_search.commands import find_applicant
+from services.identity.people.person_search.commands import find_applicants
 from tests.support.factories.id_numbers import new_id_number
 
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
@@ -24,7 +24,7 @@ NUMBER, CLAIMED, NOBODYS = new_id_number(), new_id_number(), new_id_number()
 @pytest.fixture
 def search(driver):
     def search(number, actor=OFFICER):
-        return find_applicant(driver.as_call(actor), number)
+        return next(iter(find_applicants(driver.as_call(actor), number)), None)
 
     return search
 

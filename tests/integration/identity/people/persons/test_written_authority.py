@@ -77,7 +77,7 @@ def test_who_comes_later_gets_the_same_account_and_is_seen_then(driver, counter)
     number = new_id_number()
     _, claims = counter.act_for(number)
     assert counter.act_for(number)[1]["sub"] == claims["sub"]
-    proof = counter_registration.register_at_counter(driver.as_call(counter.clerk), None, number, NAME)
+    proof = counter_registration.register_at_counter(driver.as_call(counter.clerk), number, NAME)
     with driver.database.transaction() as session:
         provider = driver.provider(session)
         visit = counter_visits.open_visit(provider, driver.token, proof["presence_token"])
@@ -92,7 +92,7 @@ def test_an_authority_needs_somebody_who_came_and_the_right_name(driver, counter
         with pytest.raises(SessionEnded):
             counter.prove(new_id_number(), visit=visit)
     other = driver.register()
-    counter_registration.register_at_counter(driver.as_call(counter.clerk), None, known := new_id_number(), "李四光")
+    counter_registration.register_at_counter(driver.as_call(counter.clerk), known := new_id_number(), "李四光")
     for wrong, name in ((known, NAME), (driver.id_number, citizen.name)):
         with pytest.raises(InvalidInput):
             counter.prove(wrong, name)

@@ -1,4 +1,4 @@
-"""The settings of external logins are stored so that release 0.4 can still open them."""
+"""The settings of external logins."""
 
 from __future__ import annotations
 
@@ -10,14 +10,12 @@ from pydantic import SecretStr
 
 from services.identity.authentication.upstreams.base import SignIn
 from services.identity.authentication.upstreams.providers.registry import KINDS
-from tests.support.identity.external_login_settings import RELEASED
 from tests.support.identity.zheliban import NOW
 
 
-@pytest.mark.parametrize("kind", RELEASED)
-def test_a_new_setting_is_declared_as_added_and_is_no_secret(kind):
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_secret_is_stored_in_plain_text(kind):
     options = KINDS[kind].options
-    assert set(options.model_fields) - options.added_fields() == set(RELEASED[kind].split())
     assert not [name for name in options.added_fields() if SecretStr.__name__ in str(options.model_fields[name])]
 
 
