@@ -1,0 +1,44 @@
+import pytest
+
+from deploy.check.version_skew import find_problems
+
+# a template, because the check reads this file, too
+MARKER = "# Version skew with {}: its gateways read this"
+
+
+@pytest.mark.parametrize("path", ["gateway/city.py", "tests/unit/test_city.py", "chassis/migrate.py"])
+@pytest.mark.parametrize(
+    ("release", "allowed", "overdue"),
+    [("0.5", "0.6.3", "0.7.0"), ("0.9", "0.10.0", "0.11.0"), ("0.9", "1.0.0", "1.1.0")],
+)
+def test_a_marker_lasts_for_one_release(path: str, release: str, allowed: str, overdue: str) -> None:
+    text = f"import os\n{MARKER.format(release)}"
+    assert list(find_problems(path, text, allowed)) == []
+    (problem,) = find_problems(path, text, overdue)
+    assert problem.startswith(f"{path}:2: {release} does not run beside {overdue}")
+
+
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "# the previous release reads this",
+        "# this is for the previous\n    # release\nPAUSE = 0.5",
+        "// Earlier releases lack it",
+        "{# an older `cases` does not send it #}",
+        "-- replicas of release 0.5 write this",
+    ],
+)
+def test_a_comment_that_would_never_become_overdue_is_found(comment: str) -> None:
+    assert len(list(find_problems("gateway/city.py", comment, "0.6.0"))) == 1
+
+
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "# releases up to 0.2 have stored no texts",
+        "# an older version of the item",
+        MARKER.format("0.5") + ", and\n# replicas of 0.5 write it",
+    ],
+)
+def test_stored_data_and_marked_code_pass(comment: str) -> None:
+    assert list(find_problems("gateway/city.py", comment, "0.6.0")) == []
