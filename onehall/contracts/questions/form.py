@@ -368,7 +368,7 @@ class _FiledScope(Scope):
         value = super().operand(operand)
         question = self._questions.get(operand)
         if question and question.computed and isinstance(value, Decimal):
-            # an earlier release may have filed another value or none, and then this one has passed no limit
+            # releases up to 0.5 may have filed another value or none, and then this one has passed no limit
             return value if value == decimals.number_of(self._given.get(operand)) else Gap.UNKNOWN
         return Gap.UNKNOWN if value is Gap.PENDING else value
 
