@@ -48,7 +48,16 @@ SUBSCRIPTION = "case-system"
 PAUSE_SECONDS = 1
 PHOTO_POLL_SECONDS = 30
 SERVER_ERROR = 500
-NEED_REASON = ("not_accept", "refuse", "accept_and_refuse", "delegate", "transfer", "return_papers", "reopen")
+NEED_REASON = (
+    "not_accept",
+    "refuse",
+    "accept_and_refuse",
+    "delegate",
+    "transfer",
+    "return_papers",
+    "return_to_step",
+    "reopen",
+)
 
 log = logging.getLogger("case-system")
 
