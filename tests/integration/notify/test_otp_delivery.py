@@ -195,9 +195,10 @@ def test_challenges_without_a_code_are_looked_up_as_taken_or_announced():
     assert api.asked == list(zip(addresses, [["a", "b", "c", "d"], ["b", "c", "d"], ["c", "d"]], strict=True))
     CodeClient(cast(Any, api)).find({"a"})
     assert len(api.asked) == 4, "no code is missing, so there is no second request"
-    # a gateway of the previous release does not have these endpoints
+    # a failed lookup is retried, because the message would otherwise be dropped
     api.answers |= {"taken": (404, {}), "announced": (404, {})}
-    assert CodeClient(cast(Any, api)).find({"a", "b"}).keys() == {"a"}
+    with pytest.raises(ApiUnavailable):
+        CodeClient(cast(Any, api)).find({"a", "b"})
 
 
 def test_burst_of_codes_is_sent_in_one_run(post):

@@ -406,7 +406,8 @@ def test_an_applicant_corrects_differing_fields_from_the_evidence_only(hall):
     correct(hall, case, ["child_birth_date"], read)  # the button was pressed twice
     after, history = file_of(hall, case)
     assert after == before | {"child_birth_date": "2026-10-20"}
-    entry = {"document": DOCUMENT, "fields": ["child_birth_date"]}
+    changed = ["child_birth_date"]
+    entry = {"document": DOCUMENT, "fields": changed, "changed_answers": changed, "unrequested_answers": changed}
     assert history[-1] == ("case.form-corrected", "citizen", entry)
     assert hall.seen(case)["check"]["differs"], "the name still differs"
     hall.decide(case, "use")

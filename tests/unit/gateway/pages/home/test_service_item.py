@@ -89,6 +89,7 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         "declaration",
         "part_of",
         "withdrawn",
+        "needs_verified_identity",
     }
     documents = schema["documents"]["items"]["properties"]
     assert {*described["ItemDocument"]["properties"]} == {
