@@ -45,10 +45,10 @@ def is_language(tag: object) -> bool:
     return tag in LANGUAGES
 
 
-def preferred(accept_language: str) -> str:
+def preferred(accept_language: str, default: str = DEFAULT) -> str:
     """Return the best of our languages for an `Accept-Language` header (RFC 9110, section 12.5.4). Only its beginning
     counts."""
-    return _best(accept_language[:MAX_HEADER_LENGTH])
+    return _best(accept_language[:MAX_HEADER_LENGTH]) or default
 
 
 def first_supported(ui_locales: str) -> str | None:
@@ -62,7 +62,7 @@ def first_supported(ui_locales: str) -> str | None:
 
 
 @lru_cache(maxsize=512)
-def _best(accept_language: str) -> str:
+def _best(accept_language: str) -> str | None:
     preferences = sorted(
         (_parse_preference(part) for part in accept_language.split(",")), key=lambda preference: -preference[1]
     )
@@ -70,7 +70,7 @@ def _best(accept_language: str) -> str:
         language = _language_of(tag)
         if language and quality > 0:
             return language
-    return DEFAULT
+    return None
 
 
 def _parse_preference(part: str) -> tuple[str, float]:

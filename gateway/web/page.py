@@ -388,9 +388,16 @@ class Page:
         return is_start and not any(self.cookies.read(self.request, name) for name in KIOSK_COOKIES)
 
     def _language(self) -> str:
-        account = self.visitor.locale if self.visitor else None
-        own = account if account and is_language(account) else None
-        return self._chosen() or own or preferred(self.request.headers.get("accept-language", ""))
+        if chosen := self._chosen():
+            return chosen
+        accept_language = self.request.headers.get("accept-language", "")
+        visitor = self.visitor
+        if visitor is None or not visitor.locale or not is_language(visitor.locale):
+            return preferred(accept_language)
+        if visitor.has_chosen_language:
+            return visitor.locale
+        # A clerk, an import or a default has set this language, so the browser knows better what its user reads.
+        return preferred(accept_language, default=visitor.locale)
 
     def _chosen(self) -> str | None:
         candidates = (self.request.query_params.get("lang"), self.cookies.read(self.request, LANGUAGE))

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from gateway.auth.channels import channel_for_path
 from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
@@ -87,3 +88,20 @@ def test_page_renders_even_if_saving_fails() -> None:
     gateway, rpc = visiting()
     rpc.answers["identity.choose_language"] = ServiceUnavailable("identity")
     assert gateway.get("/account/?lang=en").status_code == 200
+
+
+@pytest.mark.parametrize("path", ["/account/", "/app/", "/kiosk/"])
+@pytest.mark.parametrize(
+    ("has_chosen", "browser", "expected"),
+    [(True, "en-GB", "zh-Hant"), (False, "en-GB", "en"), (False, "zh-CN", "zh-Hans"), (False, "fr", "zh-Hant")],
+)
+def test_an_accounts_language_wins_over_the_browsers_only_if_its_owner_chose_it(
+    path: str, has_chosen: bool, browser: str, expected: str
+) -> None:
+    channel = channel_for_path(path)
+    gateway, rpc = visiting(locale="zh-Hant", language_chosen=has_chosen, client=channel.client)
+    gateway.cookies.set(channel.cookie, "secret")
+    response = gateway.get(path, headers={"accept-language": browser})
+    assert rpc.of("identity.get_web_session")
+    assert response.headers["content-language"] == expected
+    assert saved(rpc) == [], "messages keep their language"
