@@ -109,6 +109,7 @@ from gateway.pages.filing import (
     review,
     task_list,
 )
+from gateway.pages.gallery import components
 from gateway.pages.halls import board, bookings, kiosk_tickets, queue_statistics
 from gateway.pages.halls import public as halls
 from gateway.pages.home import about, hidden_recommendations, index, service_item, site_pictures
@@ -289,6 +290,7 @@ for part in (
     common_topics,
 ):
     _add(part.router)
+_add(components.router)
 _add(xlsx_exports.router)
 _add(phone_upload.router)
 _add(blank_forms.router)

@@ -29,8 +29,8 @@
     const list = element("ul", "govuk-list oh-chosen");
     const errorMessage = element("p", "govuk-error-message");
     errorMessage.setAttribute("role", "status");
-    // our own words stand for the browser's control. A cached page of release 0.3 or older does not have them
-    const control = field.closest(".oh-choose") ?? field;
+    // our own words stand for the browser's control
+    const control = field.closest(".oh-choose");
     control.before(list, errorMessage);
     control.classList.add("oh-hand-in--live");
 
@@ -71,7 +71,16 @@
       count();
     };
 
-    const listen = (input) => input.addEventListener("change", () => { if (input.files.length) add(input); });
+    // a field for one file keeps it, and the next choice replaces it
+    const showName = () => {
+      list.textContent = "";
+      for (const file of field.files) list.append(element("li", "oh-chosen__row", file.name));
+    };
+
+    const listen = (input) => input.addEventListener("change", () => {
+      if (!input.multiple) showName();
+      else if (input.files.length) add(input);
+    });
     listen(field);
     form.addEventListener("change", count);
   };

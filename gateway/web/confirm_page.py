@@ -48,7 +48,9 @@ class Confirmation:
 
 def render_confirmation(page: Page, question: Confirmation) -> Response:
     is_posted = page.request.method == "POST"
-    return page.render("shared/confirm_page.html", question=question, posted=question.fields if is_posted else ())
+    return page.render(
+        "shared/confirmations/confirm_page.html", question=question, posted=question.fields if is_posted else ()
+    )
 
 
 def is_confirmed(posted: FormData) -> bool:

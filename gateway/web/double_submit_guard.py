@@ -39,7 +39,11 @@ asked for."""
 _EXEMPT_PREFIXES: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
 """The path prefixes of pages that accept a press at once. They belong to signing in."""
 
-_CONFIRMATION_TEMPLATES: Final = ("shared/confirm_page.html", "shared/refusal.html", "shared/originals.html")
+_CONFIRMATION_TEMPLATES: Final = (
+    "shared/confirmations/confirm_page.html",
+    "shared/confirmations/refusal.html",
+    "shared/confirmations/originals.html",
+)
 """The templates of pages that ask whether somebody is sure, after a press that has changed nothing yet."""
 
 _CONFIRMATION_FIELDS: Final = frozenset({"sure", "seen"})
@@ -104,7 +108,7 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
         # also at the counter's first page: a card reader types at once, and presses Enter
         return ""
     if request.method == "POST":
-        if template in _CONFIRMATION_TEMPLATES and (status != 422 or template == "shared/originals.html"):
+        if template in _CONFIRMATION_TEMPLATES and (status != 422 or template == "shared/confirmations/originals.html"):
             return f"{clock.timestamp():.3f} {_CONFIRMATION_FLAG}"
         # the same press on a form with errors shows the same errors again
         return "" if status == 422 else f"{clock.timestamp():.3f}"

@@ -82,7 +82,7 @@ def _page(page: Page, ticket: str) -> Response:
     headers = {"Cache-Control": "no-store", "Referrer-Policy": "no-referrer"}
     status = 200 if ticket else 410
     return shown.render(
-        "shared/download_fallback.html", status, headers, ticket=ticket, may_save=may_save, minutes=MINUTES
+        "shared/errors/download_fallback.html", status, headers, ticket=ticket, may_save=may_save, minutes=MINUTES
     )
 
 

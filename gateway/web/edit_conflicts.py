@@ -87,7 +87,9 @@ def _checksums_in(posted: FormData) -> dict[str, str]:
 def show_unsaved(page: Page, status: int, why: str, typed: Sequence[tuple[str, str]], back: str) -> Response:
     """Show somebody the text that they have typed, because it can no longer be saved. `typed` has the names of the
     fields and their texts. `back` leads to the page of the thing that has changed."""
-    return page.render("shared/unsaved.html", status, why=why, typed=[each for each in typed if each[1]], back=back)
+    return page.render(
+        "shared/errors/unsaved.html", status, why=why, typed=[each for each in typed if each[1]], back=back
+    )
 
 
 def _checksum(text: str) -> str:

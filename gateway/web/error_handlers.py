@@ -101,7 +101,7 @@ def error_response(
     # the page does not ask who the visitor is: that takes an RPC, and this RPC may be what has failed
     page = page or _known_staff_page(request) or Page(request, None)
     return page.render(
-        "shared/problem.html",
+        "shared/errors/problem.html",
         status=problem.status,
         headers=headers,
         problem=problem,
@@ -208,7 +208,7 @@ async def on_error(request: Request, error: Exception) -> Response:
         # the draft was deleted or filed while somebody typed, most often on another device: the page says where to look
         page = await _page_of_visitor(request)
         return (page or Page(request, None)).render(
-            "shared/draft_gone.html", status=404, others=_switch_account_url(page)
+            "shared/errors/draft_gone.html", status=404, others=_switch_account_url(page)
         )
     if isinstance(error, ItemNotOnline) and wants_page(request) and (shown := await _withdrawn(request, error.args[0])):
         return shown
@@ -244,7 +244,7 @@ async def _withdrawn(request: Request, code: str) -> Response | None:
     page = await _page_of_visitor(request) or Page(request, None)
     draft = request.path_params.get("draft")
     status = 200 if request.method == "GET" and (draft or item.get("withdrawn")) else 409
-    return page.render("shared/item_withdrawn.html", status=status, item=item, draft=draft, is_error=True)
+    return page.render("shared/errors/item_withdrawn.html", status=status, item=item, draft=draft, is_error=True)
 
 
 async def on_invalid_request(request: Request, error: Exception) -> Response:
@@ -345,7 +345,7 @@ async def on_opened_by_another(request: Request, _: Exception) -> Response:
         if channel.is_own_device
         else None
     )
-    return Page(request, None).render("shared/opened_by_another.html", status=409, again=again)
+    return Page(request, None).render("shared/errors/opened_by_another.html", status=409, again=again)
 
 
 async def _refuse_unknown_opener(request: Request, url: str) -> Response | None:
@@ -359,7 +359,7 @@ async def _refuse_unknown_opener(request: Request, url: str) -> Response | None:
         return None
     page: Page | None = getattr(request.state, "page", None)
     return Page(request, None).render(
-        "shared/opened_by_unknown.html",
+        "shared/errors/opened_by_unknown.html",
         status=409,
         sign_in=channel_for_path(request.url.path).start if page is None or page.visitor is None else "",
         **form_recovery.back_button_context(request, came_from(request) or url, is_for_anybody=True),

@@ -1,4 +1,4 @@
-"""The options of a select list of service items. If there are too many, `shared/item_finder.html` narrows them."""
+"""The options of a select list of service items. `shared/forms/item_finder.html` narrows them if there are many."""
 
 from __future__ import annotations
 

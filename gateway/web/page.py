@@ -342,7 +342,7 @@ class Page:
         if self.is_unseen:
             return html.replace(
                 RECOVERY_PLACEHOLDER,
-                self._template("shared/form_recovery.html").render(is_unseen=True, left=(), has_files=False),
+                self._template("shared/frames/form_recovery.html").render(is_unseen=True, left=(), has_files=False),
                 1,
             )
         if self.unsent is None or not (self.unsent.typed or self.unsent.is_unseen):
@@ -353,7 +353,7 @@ class Page:
         is_for_another = self.unsent.acting != acting
         if self.unsent.is_expected and not (left or has_files or is_for_another):
             return html.replace(RECOVERY_PLACEHOLDER, "", 1)
-        notice = self._template("shared/form_recovery.html").render(
+        notice = self._template("shared/frames/form_recovery.html").render(
             left=left, has_files=has_files, is_for_another=is_for_another, is_unseen=self.unsent.is_unseen
         )
         return html.replace(RECOVERY_PLACEHOLDER, notice, 1)

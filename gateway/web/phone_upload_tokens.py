@@ -67,7 +67,7 @@ def code_for(
 ) -> PhoneCode | None:
     """Return the QR code with which people photograph these documents, or `None` if none of them can be photographed.
     `session` is the secret of the kiosk's session. `target` and `documents` are the same as in the template
-    `shared/documents.html`."""
+    `shared/documents/documents.html`."""
     document_codes = tuple(each["code"] for each in documents if each["is_picture"] and not each["is_past"])
     if not document_codes:
         return None

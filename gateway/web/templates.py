@@ -25,6 +25,7 @@ from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE,
 from gateway.masking import mask, mask_within_family
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
+from gateway.web.components import Components, describe_control, html_attributes
 from gateway.web.dates import expected_on
 from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
@@ -89,9 +90,9 @@ def theme_badge(theme: str) -> Markup:
 
 @lru_cache(maxsize=1024)
 def fragment(language: str, macro: str, *args: Hashable) -> Markup:
-    """Return what a macro of `shared/fragments.html` renders, from a cache. The macro sees only its arguments, and
-    these must not be personal data."""
-    module = TEMPLATES[language].get_template("shared/fragments.html").module
+    """Return what a macro of `shared/frames/fragments.html` renders, from a cache. The macro sees only its arguments,
+    and these must not be personal data."""
+    module = TEMPLATES[language].get_template("shared/frames/fragments.html").module
     return Markup(with_lang(str(getattr(module, macro)(*args))))  # noqa: S704 - escaped by Jinja
 
 
@@ -194,7 +195,12 @@ def _environment(translate: Catalogue) -> Environment:
         "day": translate.day,
         "built": built,
         "style": style,
+        "ui": Components(environment),
+        "html_attributes": html_attributes,
+        "describe_control": describe_control,
         "icon": icon,
+        # for the macros that have an argument `icon`
+        "draw_icon": icon,
         "picture": picture,
         "badge": badge,
         "theme_badge": theme_badge,

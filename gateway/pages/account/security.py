@@ -121,7 +121,7 @@ async def _app_page(page: Page, error: str | None = None) -> Response:
     offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp)
     status = 422 if error else 200
     return page.render(
-        "shared/set_up_app.html",
+        "shared/auth/set_up_app.html",
         status,
         offer=named_totp_offer(offer, page.translate),
         action=f"{HERE}/app",
@@ -204,7 +204,7 @@ async def renew_recovery_codes(page: ThisPage) -> Response:
 
 def _codes_page(page: Page, codes: list[str]) -> Response:
     """Respond with the page of new recovery codes. This is the only time that they are shown."""
-    return page.render("shared/recovery_codes.html", codes=codes, onward=f"{HERE}?done=1") if codes else _done()
+    return page.render("shared/auth/recovery_codes.html", codes=codes, onward=f"{HERE}?done=1") if codes else _done()
 
 
 def _field(posted: FormData, name: str) -> str:

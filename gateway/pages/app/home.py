@@ -78,4 +78,4 @@ async def sign_out(page: ThisPage) -> Response:
 
 @router.get("/signed-out")
 async def show_signed_out(page: ThisPage, there: str = "") -> Response:
-    return show_end(page, "shared/signed_out.html", there, back=None, client=None)
+    return show_end(page, "shared/auth/signed_out.html", there, back=None, client=None)

@@ -78,7 +78,9 @@ async def _respond(page: Page, parameters: str, decision: str | None) -> Respons
             page.visitor = None
             destination = (outcome["location"], outcome["client"])
             response = sign_out_via_upstream(page, *destination, is_redirect=False)
-            response = response or page.render("shared/signed_out.html", back=destination[0], client=destination[1])
+            response = response or page.render(
+                "shared/auth/signed_out.html", back=destination[0], client=destination[1]
+            )
     delete_session_cookies(page.request, response)
     return response
 

@@ -66,7 +66,7 @@ async def show_signed_out(page: ThisPage, there: str = "") -> Response:
         response: Response = RedirectResponse(destination["location"] + warning, 303)
     else:
         response = page.render(
-            "shared/signed_out.html",
+            "shared/auth/signed_out.html",
             headers={"Refresh": f"1; url={THERE}"} if goes_there else None,
             back=None if goes_there else destination.get("location"),
             client=destination.get("client"),

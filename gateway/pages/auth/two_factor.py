@@ -84,7 +84,7 @@ async def set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     except SessionEnded:
         return _restart(next)
     response = page.render(
-        "shared/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
+        "shared/auth/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
     )
     return await _go_on(page, next, session, response)
 
@@ -111,7 +111,7 @@ async def set_up_passkey(page: ThisPage, next: Next = None) -> Response:  # noqa
     except SessionEnded:
         return _restart(next)
     response = page.render(
-        "shared/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
+        "shared/auth/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
     )
     page.cookies.delete(response, ceremony_cookie)
     return await _go_on(page, next, session, response)
@@ -149,7 +149,7 @@ async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = 
         return _restart(next_url)
     target = quote(local_path(next_url), safe="")
     return page.render(
-        "shared/set_up_app.html",
+        "shared/auth/set_up_app.html",
         422 if error else 200,
         offer=named_totp_offer(offer, page.translate),
         action=f"/login/second/set-up?next={target}",

@@ -140,7 +140,7 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
     status = 422 if error else 200
     section = "/work" if NEXT in posted else "/cases"
     return page.render(
-        "shared/refusal.html", status, posted=refill, refusal=refusal, case=file["case"], section=section
+        "shared/confirmations/refusal.html", status, posted=refill, refusal=refusal, case=file["case"], section=section
     )
 
 
@@ -257,7 +257,7 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
     unseen = [code for code in file.get("unseen", ()) if code not in named]
     hidden_fields = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
     return page.render(
-        "shared/originals.html",
+        "shared/confirmations/originals.html",
         status=422,
         number=number,
         button=NEXT if NEXT in posted else "action",

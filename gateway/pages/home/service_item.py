@@ -24,7 +24,7 @@ async def show_item(page: ThisPage, code: str) -> Response:
 
 async def render_item(page: Page, item: dict[str, Any]) -> Response:
     if item.get("withdrawn"):
-        return page.render("shared/item_withdrawn.html", item=item, draft=None, is_error=False)
+        return page.render("shared/errors/item_withdrawn.html", item=item, draft=None, is_error=False)
     unit = item.get("day_unit", "working")
     promised, statutory = (
         limit_in_words(item[limit], unit, page.translate) if item.get(limit) is not None else ""

@@ -44,7 +44,7 @@ def sidebar_of(work: tuple[Link, ...], counts: dict[str, int], path: str, templa
 @lru_cache(maxsize=256)
 def _render(sidebar: Sidebar, current: str | None, is_exact: bool, language: str, unread: int) -> Markup:
     groups = [list(links) for _, links in groupby(sidebar.links, key=lambda link: link.group)]
-    template = TEMPLATES[language].get_template("shared/sidebar.html")
+    template = TEMPLATES[language].get_template("shared/frames/sidebar.html")
     html = template.render(
         groups=groups, counts=dict(sidebar.counts), current=current, is_exact=is_exact, unread=unread
     )

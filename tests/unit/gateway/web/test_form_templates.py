@@ -131,6 +131,8 @@ class Everything(Environment):
         super().__init__(loader=usual.loader, autoescape=True, trim_blocks=True, lstrip_blocks=True, optimized=False)
         assert self.loader is not None
         self.sources = {name: self.loader.get_source(self, name)[0] for name in self.loader.list_templates()}
+        # the components have no forms, and their branches exclude each other
+        self.globals["ui"] = usual.globals["ui"]
         self.globals["range"] = lambda *_: [1]
         of_lists = {"selectattr", "rejectattr", "tojson", "urlencode", "round"}
         self.filters |= dict.fromkeys(of_lists, lambda *_, **__: ANYTHING)

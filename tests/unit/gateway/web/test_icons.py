@@ -14,9 +14,10 @@ TEXTS = "".join(LOADER.get_source(TEMPLATES["en"], name)[0] for name in TEMPLATE
 CALLS = re.findall(r"\bicon\([^)]*\)", TEXTS)
 BUILT_ICONS = {*ICONS, *THEME_ICONS.values()}
 NAMED = {
+    r'\bicon="([\w-]+)"': BUILT_ICONS,
     r'\bpicture\("([\w-]+)"': ILLUSTRATIONS,
-    r'\{% call empty\(.*, "([\w-]+)"\) %\}': ILLUSTRATIONS,
-    r'\{% call joy\(.*, "([\w-]+)"\) %\}': BUILT_ICONS,
+    r'\{% call ui\.empty\(.*, "([\w-]+)"\) %\}': ILLUSTRATIONS,
+    r'\{% call ui\.joy\(.*, "([\w-]+)"\) %\}': BUILT_ICONS,
     r'\b(?:badge\(|shortcut\([^,]+, )"([\w-]+)"': BUILT_ICONS,
 }
 TABLES = "".join(inspect.getsource(module) for module in (approval_banner, navigation, overview))

@@ -1,0 +1,18 @@
+"""Shows every component of `templates/components/` in every state. Only a local run has this page."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from gateway.web.page import ThisPage
+from onehall.contracts.errors import NotFound
+
+router = APIRouter()
+
+
+@router.get("/components")
+async def show_components(page: ThisPage) -> Response:
+    if page.request.app.state.settings.is_production:
+        raise NotFound("page", "components")
+    return page.render("gallery/components.html")
