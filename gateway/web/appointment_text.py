@@ -50,10 +50,8 @@ def in_one_line(appointment: dict[str, str], translate: Catalogue) -> str:
 
 def event_of(entry: HistoryEntry) -> str:
     """Return the name by which pages call an entry of the history. The event `case.suspended` also says that there is
-    an appointment, and whether it was moved or called off, and `case.step-finished` that a case was returned."""
+    an appointment, and whether it was moved or called off."""
     details = entry.get("details") or {}
-    if details.get("direction") == "back":
-        return "case.step-returned"
     if entry["event"] != SUSPENDED or not {"appointment", "called_off"} & details.keys():
         return str(entry["event"])
     if "appointment" not in details:

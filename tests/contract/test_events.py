@@ -54,7 +54,6 @@ EXAMPLE = {
     "called_off": "2026-12-01",
     "step": "examine",
     "next_step": "sign",
-    "direction": "-",
     "giver": "civil-affairs",
     "taker": "market-regulation",
     "way": "counter",

@@ -25,7 +25,7 @@ REASONED: Final = (*REFUSING, "not_accept", "reopen")
 EVENTS: Final = {
     "accept": "case.accepted",
     "finish_step": "case.step-finished",
-    "return_to_step": "case.step-finished",
+    "return_to_step": "step.returned",
     "resume": "case.resumed",
     "request_correction": "case.correction-requested",
     "ask_for_photo": "case.photo-requested",

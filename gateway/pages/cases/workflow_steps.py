@@ -9,11 +9,10 @@ from typing import Any, Final
 from chassis.domain.case_responses import CaseFile, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.documents.attachments import OPEN
-from gateway.web.appointment_text import event_of
 
 FINISHED: Final = "case.step-finished"
-_RETURNED: Final = "case.step-returned"
-_ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED)
+_RETURNED: Final = "step.returned"
+_ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED, _RETURNED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,18 +37,18 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
 
 def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
     """Return the name of the step that this entry of the history has finished, or an empty string."""
-    return _name_of((entry.get("details") or {}).get("step"), file, translate) if event_of(entry) == FINISHED else ""
+    return _name_of((entry.get("details") or {}).get("step"), file, translate) if entry["event"] == FINISHED else ""
 
 
 def returned_to(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
     """Return the name of the step to which this entry has returned the case, or an empty string."""
-    return _name_of(entry["details"]["next_step"], file, translate) if event_of(entry) == _RETURNED else ""
+    return _name_of(entry["details"]["next_step"], file, translate) if entry["event"] == _RETURNED else ""
 
 
 def find_return(file: CaseFile) -> HistoryEntry | None:
     """Return the entry by which an open case came to its current step, if that was a return."""
     entries = [entry for entry in file["history"] if entry["event"] in _ENTERING]
-    if entries and event_of(entries[-1]) == _RETURNED and file["case"]["status"] in OPEN:
+    if entries and entries[-1]["event"] == _RETURNED and file["case"]["status"] in OPEN:
         return entries[-1]
     return None
 

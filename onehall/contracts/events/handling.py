@@ -10,16 +10,26 @@ from onehall.contracts.events.cases import CaseEvent
 
 @dataclass(frozen=True, slots=True)
 class CaseStepFinished(CaseEvent):
-    """The case left one step of its procedure and began the next one.
-
-    `direction` is `back` if an officer has returned the case to an earlier step, so that `step` is not done.
-    """
+    """The case finished one step of its procedure and began the next one."""
 
     type = "case.step-finished"
 
     step: str
     next_step: str
-    direction: str = "-"
+
+
+@dataclass(frozen=True, slots=True)
+class StepReturned(CaseEvent):
+    """An officer returned the case from `step`, which is not done, to the earlier step `next_step`.
+
+    The first word of its type is not `case`, so only a subscription that names it gets it. If another department
+    handles the case now, `case.handed-back` or `case.delegated` follows.
+    """
+
+    type = "step.returned"
+
+    step: str
+    next_step: str
 
 
 class CaseAssigned(CaseEvent):

@@ -167,7 +167,7 @@ def _require_known(
     case = change.case
     if action == "claim":
         staff_departure.require_at_work(tx)
-    # Version skew with 0.5: it would show a return as a finished step, and ask the applicant to pay again.
+    # Version skew with 0.5: its services cannot read the event, and would ask the applicant to pay again.
     if action == states.RETURN and not feature_gates.is_finished(tx.session, "0.6.0"):
         raise InvalidInput([validation.field_error("/action", "returnAfterUpgrade", True)])
     if action == "withdraw":

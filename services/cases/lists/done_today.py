@@ -19,8 +19,8 @@ from services.cases.rules.workflow.states import SUPERVISOR
 _DONE: Final = Prepared(
     "done_today",
     f"""
-    SELECT act.number, act.event, act.direction, act.at, cases.item, cases.submitted_at FROM (
-        SELECT DISTINCT ON (at, number) at, number, event, details ->> 'direction' AS direction
+    SELECT act.number, act.event, act.at, cases.item, cases.submitted_at FROM (
+        SELECT DISTINCT ON (at, number) at, number, event
         FROM (SELECT subject, is_system FROM case_staff WHERE subject = :whose AND department = :department) AS officer,
             case_history
         WHERE actor_subject = ANY ({WHO_ACTED}) AND {IS_DONE} AND (at, number) < (:before, :number)
@@ -57,7 +57,6 @@ def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int
             "item_name": tx.catalogue.name_of(row.item),
             "submitted_at": time_view(row.submitted_at),
             "event": row.event,
-            "details": {"direction": row.direction},
             "at": time_view(row.at),
         },
     )

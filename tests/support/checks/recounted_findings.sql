@@ -32,7 +32,7 @@ WITH items AS (
     SELECT entries.*, acceptance, CASE
         WHEN turn.event = 'case.submitted' OR (turn.event = 'case.reopened' AND turn.is_early) THEN acceptance
         WHEN turn.event IN ('case.accepted', 'case.provisionally-accepted') THEN coalesce(after_acceptance, acceptance)
-        WHEN turn.event = 'case.step-finished' THEN turn.details ->> 'next_step'
+        WHEN turn.event IN ('case.step-finished', 'step.returned') THEN turn.details ->> 'next_step'
         WHEN turn.event = 'case.reopened' THEN coalesce(turn.step_before, after_acceptance, acceptance)
     END AS step, turn.sequence AS since
     FROM entries JOIN first_steps USING (item, version) CROSS JOIN LATERAL (
@@ -44,12 +44,12 @@ WITH items AS (
         ) AS is_early, (
             SELECT before.details ->> 'next_step' FROM case_history AS before
             WHERE before.number = h.number AND before.sequence < h.sequence
-            AND before.event IN ('case.accepted', 'case.provisionally-accepted', 'case.step-finished')
+            AND before.event IN ('case.accepted', 'case.provisionally-accepted', 'case.step-finished', 'step.returned')
             ORDER BY sequence DESC LIMIT 1
         ) AS step_before
         FROM case_history AS h WHERE h.number = entries.number AND h.sequence <= entries.sequence AND h.event IN (
             'case.submitted', 'case.accepted', 'case.provisionally-accepted', 'case.step-finished', 'case.reopened',
-            'case.approved', 'case.refused', 'case.not-accepted', 'case.withdrawn', 'case.lapsed'
+            'step.returned', 'case.approved', 'case.refused', 'case.not-accepted', 'case.withdrawn', 'case.lapsed'
         ) ORDER BY sequence DESC LIMIT 1
     ) AS turn
 ), waits AS (

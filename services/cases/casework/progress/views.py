@@ -14,14 +14,14 @@ from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.views import time_view
-from services.cases.rules.workflow import step_returns
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
 from services.cases.rules.workflow.states import AWAITING, ENDED
 
 MAX_ENTRIES: Final = 100
-_OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated"))
-"""Entries that the progress leaves out, because they only say who works on the case and who was notified."""
+_OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated", "step.returned"))
+"""Entries that the progress leaves out, because they only say who works on the case, in which step, and who was
+notified."""
 
 
 def progress_view(
@@ -48,9 +48,7 @@ def progress_view(
         "awaited": _awaited(case, item),
         "missing": missing_names(case, item.description, entries),
         "history": [
-            {"at": time_view(entry.at), "event": entry.event}
-            for entry in unrated
-            if entry.event not in _OF_STAFF and not step_returns.is_return(entry)
+            {"at": time_view(entry.at), "event": entry.event} for entry in unrated if entry.event not in _OF_STAFF
         ][-MAX_ENTRIES:],
     }
 

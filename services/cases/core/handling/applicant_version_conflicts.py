@@ -19,6 +19,7 @@ from onehall.contracts.events import (
     CaseSupplied,
     CaseWithdrawn,
     CorrectionRequested,
+    StepReturned,
 )
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
@@ -45,7 +46,7 @@ correction or a supply, so each stands for both."""
 _OUTDATED_BY: Final = {
     "correct": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
     "supply": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
-    "finish_step": (CaseStepFinished.type,),
+    "finish_step": (CaseStepFinished.type, StepReturned.type),
     "withdraw": (),
     CORRECT_BY_EVIDENCE: (*_ANSWERS, CaseFormCorrected.type, CaseEvidenceAnswered.type),
 }

@@ -19,6 +19,7 @@ from onehall.contracts.events import (
     CaseReopened,
     CaseStepFinished,
     CaseSubmitted,
+    StepReturned,
 )
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
@@ -35,7 +36,7 @@ CASE_BATCH_SIZE: Final = 200
 
 _RELEVANT_EVENTS: Final = frozenset(
     (
-        *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type),
+        *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type, StepReturned.type),
         *(CaseReopened.type, CaseDocumentMoved.type, *REQUEST_EVENTS, *ENDS, *MOVED),
     )
 )

@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from chassis.domain.case_responses import FindingDetails
 from chassis.domain.working_days import day_of
-from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished
+from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished, StepReturned
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
@@ -18,7 +18,7 @@ from services.cases.reports.findings.slow_steps import ENDS, slow_steps
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 
-_STEP_ENDS: Final = (CaseAccepted.type, CaseProvisionallyAccepted.type, CaseStepFinished.type, *ENDS)
+_STEP_ENDS: Final = (CaseAccepted.type, CaseProvisionallyAccepted.type, CaseStepFinished.type, StepReturned.type, *ENDS)
 
 
 class _Details(NamedTuple):

@@ -35,6 +35,7 @@ from onehall.contracts.events import (
     CaseTransferred,
     CaseWithdrawn,
     CorrectionRequested,
+    StepReturned,
 )
 from services.cases.reports.findings.domain import APPLICANT, DEPARTMENT, REGISTER, STAFF
 from services.cases.rules.workflow.procedure import Procedure, Step
@@ -164,7 +165,7 @@ def _step(replay: _Replay, event: str, details: Mapping[str, Any]) -> None:
         replay.enter(procedure.first)
     elif event in (CaseAccepted.type, CaseProvisionallyAccepted.type):
         replay.enter(procedure.after_acceptance)
-    elif event == CaseStepFinished.type and details.get("next_step") in procedure.steps:
+    elif event in (CaseStepFinished.type, StepReturned.type) and details.get("next_step") in procedure.steps:
         replay.enter(procedure.steps[details["next_step"]])
     elif event in (CaseDelegated.type, CaseHandedBack.type):
         replay.handler = details.get("taker", replay.handler)

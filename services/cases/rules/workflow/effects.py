@@ -43,7 +43,10 @@ def change_of(context: ActionContext) -> Change:
     moved = replace(moved, **deadlines.followed(case, moved, context.procedure, context.calendar, context.at))
     # the event of a transfer names the new department, because the old one has made the transfer and knows about it
     source_case = moved if context.name == "transfer" else case
-    events = tuple(source_case.event(event, **facts_of(event, context, moved)) for event in action.events)
+    handover = step_returns.list_handover_events(case, moved) if context.name == states.RETURN else ()
+    moved = replace(moved, sequence=moved.sequence + len(handover))
+    event_types = (*action.events, *handover)
+    events = tuple(source_case.event(event, **facts_of(event, context, moved)) for event in event_types)
     return Change(moved, events, _in_role(context), details_of(events[0], context), case)
 
 

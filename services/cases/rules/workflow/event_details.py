@@ -24,11 +24,12 @@ from onehall.contracts.events import (
     CaseSuspended,
     CaseTransferred,
     CorrectionRequested,
+    StepReturned,
 )
 from services.cases.rules.workflow import step_returns
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY, RETURN
+from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY
 
 
 def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dict[str, Any]:
@@ -40,11 +41,8 @@ def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dic
         CaseLapsed: lambda: {"until": iso(context.case.answer_by)},
         CaseSuspended: lambda: {"reason": context.details.reason, "appointment": iso(moved.appointment_on) or "-"},
         CaseResumed: lambda: {"called_off": _called_off(context)},
-        CaseStepFinished: lambda: {
-            "step": context.step.code,
-            "next_step": moved.step,
-            "direction": step_returns.BACK if context.name == RETURN else "-",
-        },
+        CaseStepFinished: lambda: {"step": context.step.code, "next_step": moved.step},
+        StepReturned: lambda: {"step": context.step.code, "next_step": moved.step},
         CaseDelegated: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CaseHandedBack: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CasePassedOn: lambda: _giver_and_taker(context),

@@ -31,6 +31,7 @@ from onehall.contracts.events import (
     CaseTransferred,
     CaseWithdrawn,
     CorrectionRequested,
+    StepReturned,
 )
 
 SUBMITTED: Final = "submitted"
@@ -140,7 +141,7 @@ ACTIONS: Final[dict[str, Action]] = {
     "finish_step": Action(
         by=(*STAFF, CITIZEN, PARTNER), events=(CaseStepFinished,), of_step=True, needs_version=True, details=("to",)
     ),
-    RETURN: Action(by=(OFFICER,), events=(CaseStepFinished,), needs_note=True, needs_version=True, details=("to",)),
+    RETURN: Action(by=(OFFICER,), events=(StepReturned,), needs_note=True, needs_version=True, details=("to",)),
     "approve": Action(by=(OFFICER,), events=(CaseApproved, CaseClosed), of_step=True, decision="approved"),
     "refuse": Action(
         by=(OFFICER,), events=(CaseRefused, CaseClosed), of_step=True, needs_note=True, decision="refused"

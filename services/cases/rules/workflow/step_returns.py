@@ -5,15 +5,21 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any, Final
 
-from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished
+from onehall.contracts.events import (
+    CaseAccepted,
+    CaseDelegated,
+    CaseEvent,
+    CaseHandedBack,
+    CaseProvisionallyAccepted,
+    CaseStepFinished,
+    StepReturned,
+)
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure, Step
 from services.cases.rules.workflow.roles import post_of
 from services.cases.rules.workflow.states import RETURN
 
-BACK: Final = "back"
-"""The `direction` of a step that has ended with a return."""
 PASSED_OVER: Final = "passed_over"
 """The detail that names the steps of the applicant which were not repeated."""
 
@@ -54,7 +60,7 @@ def find_previous_officer(context: ActionContext, target: Step) -> str | None:
     earlier = {step.code for step in list_earlier(context.procedure, target)}
     for entry in reversed(context.history):
         is_acceptance = entry.event in (CaseAccepted.type, CaseProvisionallyAccepted.type)
-        is_finished = entry.event == CaseStepFinished.type and not is_return(entry)
+        is_finished = entry.event == CaseStepFinished.type
         if is_acceptance or (is_finished and entry.details.get("step") in earlier):
             return post_of(entry.actor_subject)
     return None
@@ -84,7 +90,7 @@ def _list_done_before_return(history: Sequence[Any]) -> set[str]:
     finished: set[str] = set()
     done: set[str] = set()
     for entry in history:
-        if is_return(entry):
+        if entry.event == StepReturned.type:
             done = set(finished)
         elif entry.event == CaseStepFinished.type and "step" in entry.details:
             finished.add(entry.details["step"])
@@ -92,5 +98,11 @@ def _list_done_before_return(history: Sequence[Any]) -> set[str]:
     return done
 
 
-def is_return(entry: Any) -> bool:
-    return bool(entry.event == CaseStepFinished.type and (entry.details or {}).get("direction") == BACK)
+def list_handover_events(before: Case, after: Case) -> tuple[type[CaseEvent], ...]:
+    """Return the event that follows a return to a step of another department. Subscribers that do not name
+    `step.returned` must still learn that their department has got or lost the case."""
+    if after.handled_by == before.handled_by:
+        return ()
+    if after.handled_by == after.department:
+        return (CaseHandedBack,)
+    return (CaseDelegated,)

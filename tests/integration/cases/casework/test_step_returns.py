@@ -3,10 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import text
 
 from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, CorrectionAlreadyRequested, NotPermitted
+from onehall.contracts.filters import EventFilter, matches
 from tests.support.cases.served_case import FAILED, Office
 
 pytestmark = pytest.mark.no_retry
@@ -31,7 +33,41 @@ def test_a_return_repeats_the_step_with_the_same_deadline_and_no_new_round(offic
     assert office.refused("finish_step").keys() == {"stepRecord", "stepFiles"}
     with pytest.raises(CorrectionAlreadyRequested):
         office.act("request_correction", missing=[{"field": "full_name"}])
-    assert read(office)["history"][-1]["details"] == {"step": "notice", "next_step": "inspect", "direction": "back"}
+    assert read(office)["history"][-1]["details"] == {"step": "notice", "next_step": "inspect"}
+
+
+def list_published(office, after, event_filter):
+    """Return the sequence and type of the case's events after this version that pass the filter."""
+    query = text("SELECT sequence, routing_key FROM outbox WHERE subject = :number AND sequence > :after ORDER BY 1")
+    with office.database.transaction() as session:
+        rows = session.execute(query, {"number": office.number, "after": after}).all()
+    passing = [row for row in rows if matches(event_filter.patterns, row.routing_key)]
+    return [(row.sequence, row.routing_key.rsplit(".", 4)[0]) for row in passing]
+
+
+def test_only_a_subscription_that_names_the_return_gets_it(office):
+    version = read(office.go_to("notice"))["case"]["sequence"]
+    office.act("return_to_step", to="inspect")
+    office.act("claim")
+    assert list_published(office, version, EventFilter()) == [(version + 2, "case.assigned")]
+    assert list_published(office, version, EventFilter(types=("step.returned",))) == [(version + 1, "step.returned")]
+
+
+def test_every_subscriber_learns_that_a_return_takes_the_case_to_another_department(cases_database):
+    office = Office(
+        cases_database, steps=["初审", {"name": "会审", "code": "joint", "department": "education"}, "审批"]
+    )
+    other = Actor("olga", "web", roles=("officer",), department="education")
+    office.act("accept")
+    first_step = read(office)["case"]["step"]
+    office.act("finish_step")
+    version = office.act("finish_step", other)["sequence"]
+    office.act("return_to_step", to="joint")
+    office.act("return_to_step", other, to=first_step)
+    published = list_published(office, version, EventFilter())
+    assert published == [(version + 2, "case.delegated"), (version + 4, "case.handed-back")]
+    assert 'id="returned"' in office.page(office.dan).text
+    assert "正在重做" in office.page(office.actor).text
 
 
 def test_the_page_demands_a_reason_and_shows_it_to_colleagues_and_the_applicant(office):

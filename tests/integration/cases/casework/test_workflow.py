@@ -526,7 +526,6 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
     ]
     found, page = done(work, me, last)
     assert (found, page["counts"]["done"]) == (mine, 3)
-    assert [row.pop("details") for row in page["items"]] == [{"direction": None}] * 3
     assert set(page["items"][0]) == {"number", "item_name", "submitted_at", "event", "at"}, "nothing of the applicant"
     first, page = done(work, me, last, limit=2)
     assert first + done(work, me, last, limit=2, cursor=page["next"])[0] == mine

@@ -26,7 +26,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 from tests.support.repository import ROOT
 
-ROW = re.compile(r"\| `([a-z_]+)` \| ([a-z, ]+) \| ([a-z_`, ]+) \| (`[a-z_]+`|stays|as before) \| (`case.+) \|")
+ROW = re.compile(r"\| `([a-z_]+)` \| ([a-z, ]+) \| ([a-z_`, ]+) \| (`[a-z_]+`|stays|as before) \| (`\w+\..+) \|")
 OPEN = "submitted accepted provisionally_accepted correction_requested suspended"
 ANY = f"{OPEN} not_accepted withdrawn lapsed closed"
 
@@ -283,7 +283,10 @@ class Life(RuleBasedStateMachine):
         assert allowed is None or action in allowed or action not in OF_A_STEP, (
             "the item limits what can be done in each step"
         )
-        assert tuple(event.type for event in change.events) == law.events
+        events = law.events
+        if action == "return_to_step" and change.case.handled_by != before.handled_by:
+            events += ("case.handed-back" if change.case.handled_by == before.department else "case.delegated",)
+        assert tuple(event.type for event in change.events) == events
         assert change.case.status == self.expected(law, before)
         self.require_responsibility(action, details, before, change.case)
         self.require_papers(action, before, change.case)
