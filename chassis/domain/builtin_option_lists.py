@@ -17,11 +17,37 @@ ETHNIC_GROUPS: Final = """
 赫哲族 门巴族 珞巴族 基诺族 其他
 """
 """In the order of their codes in GB/T 3304."""
-_BANKS: Final = """
-中国工商银行 中国农业银行 中国银行 中国建设银行 交通银行 中国邮政储蓄银行 招商银行 上海浦东发展银行 中信银行
-中国光大银行 华夏银行 中国民生银行 广发银行 兴业银行 平安银行 恒丰银行 浙商银行 渤海银行
-城市商业银行 农村商业银行 农村信用社 村镇银行 其他银行
+_ETHNIC_GROUPS_IN_ENGLISH: Final = """
+Han Mongol Hui Tibetan Uygur Miao Yi Zhuang Bouyei Korean Manchu Dong Yao Bai Tujia Hani Kazak Dai Li Lisu
+Va She Gaoshan Lahu Sui Dongxiang Naxi Jingpo Kirgiz Tu Daur Mulao Qiang Blang Salar Maonan Gelao
+Xibe Achang Pumi Tajik Nu Uzbek Russian Ewenki De'ang Bonan Yugur Gin Tatar Derung Oroqen
+Hezhen Monba Lhoba Jino Other
 """
+_BANKS: Final = {
+    "中国工商银行": "Industrial and Commercial Bank of China",
+    "中国农业银行": "Agricultural Bank of China",
+    "中国银行": "Bank of China",
+    "中国建设银行": "China Construction Bank",
+    "交通银行": "Bank of Communications",
+    "中国邮政储蓄银行": "Postal Savings Bank of China",
+    "招商银行": "China Merchants Bank",
+    "上海浦东发展银行": "Shanghai Pudong Development Bank",
+    "中信银行": "China CITIC Bank",
+    "中国光大银行": "China Everbright Bank",
+    "华夏银行": "Hua Xia Bank",
+    "中国民生银行": "China Minsheng Bank",
+    "广发银行": "China Guangfa Bank",
+    "兴业银行": "Industrial Bank",
+    "平安银行": "Ping An Bank",
+    "恒丰银行": "Hengfeng Bank",
+    "浙商银行": "China Zheshang Bank",
+    "渤海银行": "China Bohai Bank",
+    "城市商业银行": "A city commercial bank",
+    "农村商业银行": "A rural commercial bank",
+    "农村信用社": "A rural credit cooperative",
+    "村镇银行": "A village or township bank",
+    "其他银行": "Another bank",
+}
 """The national commercial banks, and the kinds of local ones."""
 _REGIONS_OF_CHINA: Final = {
     "HKG": ("中国香港", "Hong Kong, China"),
@@ -66,13 +92,13 @@ def _countries() -> list[ListEntry]:
 
 
 def _ethnic_groups() -> list[ListEntry]:
-    *groups, other = ETHNIC_GROUPS.split()
-    numbered = (ListEntry(name=_text(name), code=f"{number:02}") for number, name in enumerate(groups, 1))
-    return [*numbered, {"name": _text(other, "Other")}]
+    *groups, other = zip(ETHNIC_GROUPS.split(), _ETHNIC_GROUPS_IN_ENGLISH.split(), strict=True)
+    numbered = (ListEntry(name=_text(*names), code=f"{number:02}") for number, names in enumerate(groups, 1))
+    return [*numbered, {"name": _text(*other)}]
 
 
 def _banks() -> list[ListEntry]:
-    return [{"name": _text(name)} for name in _BANKS.split()]
+    return [{"name": _text(*names)} for names in _BANKS.items()]
 
 
 def _text(chinese: str, english: str | None = None) -> Text:

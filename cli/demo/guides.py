@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from chassis.db import feature_gates
 from chassis.db.database import Database
-from chassis.util import clock
+from chassis.util import clock, yaml_files
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source import publishing, templates
 
 LIST: Final = Path(__file__).with_suffix(".csv")
+_ENGLISH: Final = LIST.with_suffix(".en.yaml")
 _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
 _TEMPLATES: Final = {
@@ -33,12 +34,23 @@ def seed_guides(database: Database) -> None:
             return
         is_upgraded = feature_gates.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
-    _apply(database, publishing.plan_import(database, sources))
+    _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, codes, online=True))
     if is_upgraded:
         copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
         _apply(database, replace(publishing.plan_files(database, copies), max_bulletins=0))
+
+
+def _add_english(value: Any, english: dict[str, str]) -> Any:
+    """Return sources, or a part of one, with the English of each text that has one."""
+    if isinstance(value, list):
+        return [_add_english(part, english) for part in value]
+    if isinstance(value, dict):
+        return {key: _add_english(part, english) for key, part in value.items()}
+    if value in english:
+        return {"zh-Hans": value, "en": english[value]}
+    return value
 
 
 def _apply(database: Database, plan: publishing.Plan) -> None:

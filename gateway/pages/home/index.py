@@ -14,6 +14,7 @@ from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
 from gateway.catalogue_cache import Cards, ItemSearch
+from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
@@ -31,6 +32,12 @@ VARIANTS_PAGE_SIZE = 100
 AUDIENCES = ("individual", "organisation")
 SEARCH_PARAMS = ("q", "department", "kind", "audience", "online", "theme", "cursor")
 """The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
+
+_STAGE_QUERIES = {
+    CATALOGUES["en"].word("company-stage-query", stage): CATALOGUES[DEFAULT].word("company-stage-query", stage)
+    for stage in ("start", "permits", "change", "close")
+}
+"""The home page's searches for businesses are shown in English and run in Chinese, the language of imported guides."""
 
 Part = Annotated[str, Field(max_length=64)]
 
@@ -51,7 +58,7 @@ class SearchFilters:
 
     def search(self, cards: Cards) -> ItemSearch:
         return ItemSearch(
-            q=self.q or None,
+            q=_STAGE_QUERIES.get(self.q, self.q) or None,
             department=self.department or None,
             kind=self.kind or None,
             audience=self.audience or None,

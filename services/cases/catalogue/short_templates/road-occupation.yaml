@@ -1,36 +1,52 @@
 name: {zh-Hans: 临时占用城市道路许可, en: Use part of a road for a time}
-summary: 施工、堆放物料或者办活动，需要临时占用人行道或车行道的，请先申请。
+summary:
+  zh-Hans: 施工、堆放物料或者办活动，需要临时占用人行道或车行道的，请先申请。
+  en: Apply before you use a pavement or a carriageway for works, storage or an event.
 keywords: [占道施工, 占道许可, 搭围挡]
 themes: [transport]
 kind: licence
 promised_days: 5
 statutory_days: 20
-guide: {fee: 占道费按面积和天数计算，金额写在许可决定书上。}
-legal_basis: 《城市道路管理条例》
+guide: {fee: {zh-Hans: 占道费按面积和天数计算，金额写在许可决定书上。, en: The fee depends on the area and the number of days. The decision states it.}}
+legal_basis:
+  zh-Hans: 《城市道路管理条例》
+  en: Regulations on the Administration of Urban Roads
 asks:
   用途和时间:
-    purposes: {title: 用途, several: true, other: true, choices: {works: 施工, storage: 堆放物料, event: 举办活动}}
-    time: {title: 占用时间, kind: time-period}
-    effect: {title: 对通行和设施的影响, kind: long-text, optional: true}
+    purposes:
+      title: {zh-Hans: 用途, en: Purpose}
+      several: true
+      other: true
+      choices:
+        works: {zh-Hans: 施工, en: Works}
+        storage: {zh-Hans: 堆放物料, en: Storing materials}
+        event: {zh-Hans: 举办活动, en: An event}
+    time: {title: {zh-Hans: 占用时间, en: Time of use}, kind: time-period}
+    effect: {title: {zh-Hans: 对通行和设施的影响, en: Effect on traffic and facilities}, kind: long-text, optional: true}
   占用范围:
-    road: {title: 道路和路段, example: 幸福路5号至9号}
+    road: {title: {zh-Hans: 道路和路段, en: Road and section}, example: 幸福路5号至9号}
     places:
-      title: 占用位置
+      title: {zh-Hans: 占用位置, en: Place}
       max: 10
       rows:
-        part: {title: 部位, choices: {pavement: 人行道, carriageway: 车行道}}
-        length: {title: 长, kind: decimal, unit: 米, min: 0.1, max: 5000}
-        width: {title: 宽, kind: decimal, unit: 米, min: 0.1, max: 100}
-        size: {title: 面积, product: [length, width], unit: 平方米}
-    area: {title: 总面积, sum: [places.size]}
+        part:
+          title: {zh-Hans: 部位, en: Part of the road}
+          choices: {pavement: {zh-Hans: 人行道, en: Pavement}, carriageway: {zh-Hans: 车行道, en: Carriageway}}
+        length: {title: {zh-Hans: 长, en: Length}, kind: decimal, unit: {zh-Hans: 米, en: m}, min: 0.1, max: 5000}
+        width: {title: {zh-Hans: 宽, en: Width}, kind: decimal, unit: {zh-Hans: 米, en: m}, min: 0.1, max: 100}
+        size: {title: {zh-Hans: 面积, en: Area}, product: [length, width], unit: {zh-Hans: 平方米, en: m²}}
+    area: {title: {zh-Hans: 总面积, en: Total area}, sum: [places.size]}
 documents:
-  sketch: 现场示意图
-  traffic-plan: {name: 交通疏导方案, for_each: places, if: {part: carriageway}}
-  safety-plan: {name: 安全防护方案, if: {area: {from: 100}}}
+  sketch: {name: {zh-Hans: 现场示意图, en: Sketch of the site}}
+  traffic-plan: {name: {zh-Hans: 交通疏导方案, en: Traffic management plan}, for_each: places, if: {part: carriageway}}
+  safety-plan: {name: {zh-Hans: 安全防护方案, en: Safety plan}, if: {area: {from: 100}}}
 result:
-  name: 临时占道许可决定书
+  name: {zh-Hans: 临时占道许可决定书, en: Permit to use part of a road}
   fields: [full_name, road, purposes, area, time_from, time_to]
   asks:
-    days: {title: 计费天数, kind: number, min: 1, max: 366}
-    rate: {title: 每平方米每天的收费标准, kind: amount}
-    charge: {title: 占道费, kind: amount, product: [area, days, rate]}
+    days: {title: {zh-Hans: 计费天数, en: Days charged}, kind: number, min: 1, max: 366}
+    rate: {title: {zh-Hans: 每平方米每天的收费标准, en: Rate for a square metre a day}, kind: amount}
+    charge: {title: {zh-Hans: 占道费, en: Fee for using the road}, kind: amount, product: [area, days, rate]}
+translations:
+  用途和时间: {en: Purpose and time}
+  占用范围: {en: Where}

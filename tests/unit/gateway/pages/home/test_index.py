@@ -283,3 +283,12 @@ def test_the_whole_list_begins_with_the_themes_and_a_search_does_not() -> None:
     assert "/?theme=registration" in gateway.get("/?q=").text
     assert "/?theme=registration" not in gateway.get("/?q=card").raise_for_status().text
     assert gateway.get("/", params={"theme": "x" * 65}).status_code == 422
+
+
+def test_a_search_for_businesses_is_shown_in_english_and_finds_chinese_guides() -> None:
+    rpc = FakeRpc({"cases.list_items": EMPTY, "cases.get_guide": GUIDE})
+    words = translate.word("company-stage-query", "close")
+    page = make_gateway_client(rpc).get("/", params={"q": words, "lang": "en"}).text
+    assert "注销" in str(rpc.calls[0])
+    assert translate("home.found", words=words) in page
+    assert "注销" not in page
