@@ -37,9 +37,9 @@ async def book_time(page: ThisPage, code: str) -> Response:
         elif (account := await _account_of(page, caller)) or not caller:
             booking = await page.call(cases.book_for_caller, code, time, account)
         else:
-            return await _times(page, code, hall, time[:10], "caller", caller=caller, chosen=time)
+            return await _times(page, code, hall, time[:10], "caller", typed_caller=caller, chosen=time)
     except (ActionNotAllowed, InvalidInput) as error:
-        return await _times(page, code, hall, time[:10], _fault(error), caller=caller)
+        return await _times(page, code, hall, time[:10], _fault(error), typed_caller=caller)
     return RedirectResponse(_url(page, booking), 303)
 
 
@@ -112,7 +112,8 @@ async def _times(page: Page, item: str, hall: str, day: str, fault: str = "", **
     fixed = own_hall or (hall if "moving" in values else None)
     if fixed:
         offer["halls"] = [fixed] if offer["hall"] == fixed else []
-    values = {"moving": None, "caller": "", "chosen": "", "is_clerk": bool(own_hall), "origin": _origin(page)} | values
+    defaults = {"moving": None, "typed_caller": "", "chosen": "", "is_clerk": bool(own_hall), "origin": _origin(page)}
+    values = defaults | values
     limits = {"days": DAYS_AHEAD, "most": MAX_OPEN}
     return render(page, "halls/book.html", status=409 if fault else 200, offer=offer, fault=fault, **limits, **values)
 

@@ -332,7 +332,7 @@ def test_an_optional_original_can_be_ticked_but_is_not_demanded() -> None:
     found = {"item": item, "documents": documents_of({"code": "lease", "types": ["pdf"], "files": []})}
     rpc, gateway = serving(**draft.answers | {"cases.get_draft": lambda *_: draft.read() | found})
     page = gateway.get(FORM, headers=EN).text
-    assert 'name="seen" value="lease"' in page
+    assert 'name="seen" type="checkbox" value="lease"' in page
     assert 'name="_paper"' not in page
     filing(rpc, gateway, wish="accept", _every_paper="1", seen="lease")
     [(*_, options)] = rpc.of("cases.submit_case")
