@@ -43,10 +43,12 @@ PARAMETER, BACK = "unsent", "back"
 stored: this same request contains what was typed."""
 MAX_FIELDS = 200
 SECRET_NAMES = re.compile(
-    r"password|credential|token|sealed|secret|challenge|^(user_)?code$|^_(opener|unsent|sent_to|seen_at)$"
+    r"^(?!answer\.|granted\.).*(password|credential|token|sealed|secret|challenge)"
+    r"|^(user_)?code$|^_(opener|unsent|sent_to|seen_at)$",
+    re.DOTALL,
 )
 """Matches the names of fields that are never stored with an unsent form. They are secret, or belong to the page
-itself."""
+itself. An answer to an editor's question is neither, whatever its name (`gateway.pages.forms.field_names`)."""
 
 UNKNOWN: Final[list[Any]] = []
 """Stands for somebody who had opened a page, but the gateway cannot tell who, because its encryption key has changed

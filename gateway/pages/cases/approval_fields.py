@@ -12,6 +12,7 @@ from chassis.domain import shared_option_lists
 from chassis.domain.case_responses import CaseFile
 from gateway.certificates.template_context import granted_in_words
 from gateway.i18n import Catalogue
+from gateway.pages.forms.field_names import question_name
 from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
@@ -73,7 +74,11 @@ def _before_typing(form: FilledForm, item: dict[str, Any], application: FiledApp
 def _prefixed(field: Field) -> Field:
     formula = field.formula
     if formula:
-        formula = {**formula, "operands": [{**each, "name": _PREFIX + each["name"]} for each in formula["operands"]]}
+        operands = formula["operands"]
+        formula = {
+            **formula,
+            "operands": [{**each, "name": _PREFIX + question_name(each["name"])} for each in operands],
+        }
     return replace(field, name=_PREFIX + field.name, formula=formula)
 
 

@@ -30,6 +30,7 @@ from gateway.pages.documents.attachments import (
     url_after_upload,
 )
 from gateway.pages.documents.correction_documents import with_answers
+from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.full_form_parser import passed_on, posted_over
 from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
@@ -261,7 +262,7 @@ async def correction_page(
         status=status,
         case=file["case"],
         item=file["item"],
-        anchors=[row_of(each) or each for each in requested],
+        anchors=[row_of(each) or html_name(each) for each in requested],
         is_folded=any(requested) and len(form.answered) > _MAX_UNFOLDED,
         form=with_lists(form.with_requested(requested), file["item"], masked=page.channel is KIOSK_CHANNEL),
         note=action_forms.request_note(file),

@@ -12,6 +12,7 @@ from starlette.responses import JSONResponse, RedirectResponse, Response
 from chassis.domain.case_responses import SavedDraft
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.chosen_situation import chosen_in
+from gateway.pages.forms.field_names import CHANGED, html_name, question_name
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.repeating_groups import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
@@ -46,7 +47,7 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
         return _refuse_script(page, "unsent.signed-out", 401)
     posted = await page.form()
     item = await item_of(page, draft, posted)
-    changes = changes_in(posted, item, posted.getlist("changed")[:MAX_FIELDS])
+    changes = changes_in(posted, item, [question_name(str(name)) for name in posted.getlist(CHANGED)[:MAX_FIELDS]])
     try:
         saved = await _save(page, draft, item["code"], changes, posted)
     except TooManyDrafts:
@@ -68,7 +69,7 @@ async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dic
         return {}
     found = (await page.call(cases.get_draft, draft)).get("hindrances", ())
     shown = page.render("filing/eligibility.html", item=item, start={"hindrances": found})
-    return {"hindrances": bytes(shown.body).decode(), "hindered_by": field}
+    return {"hindrances": bytes(shown.body).decode(), "hindered_by": html_name(field)}
 
 
 async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData) -> SavedDraft:
@@ -162,7 +163,7 @@ def _autosave_payload(page: Page, form: FilledForm, saved: SavedDraft, changes: 
     fields = {field.name: field for section in form.sections for field in section.fields}
     conflicts = [
         {
-            "field": each["field"],
+            "field": html_name(each["field"]),
             "value": as_posted(each["stands"]),
             "said": page.translate(
                 "draft.conflict",
@@ -175,7 +176,11 @@ def _autosave_payload(page: Page, form: FilledForm, saved: SavedDraft, changes: 
         if each["field"] in fields
     ]
     # also tell the script if what it has sent was not saved, since somebody else has typed a newer answer
-    changed = {name: as_posted(value) for name, value in saved["changed"].items() if changes.get(name, _NONE) != value}
+    changed = {
+        html_name(name): as_posted(value)
+        for name, value in saved["changed"].items()
+        if changes.get(name, _NONE) != value
+    }
     zone = page.request.app.state.zone
     message = page.translate("draft.saved-at", at=page.translate.moment(saved["updated_at"], zone=zone))
     return {"revision": saved["revision"], "said": message, "conflicts": conflicts, "changed": changed}

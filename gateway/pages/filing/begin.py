@@ -24,6 +24,7 @@ from gateway.pages.filing.draft_context import ALL, draft_url
 from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
 from gateway.pages.forms.chosen_situation import ChosenSituation
+from gateway.pages.forms.field_names import posted_answers
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_draft
 from gateway.web.dates import is_day
@@ -114,7 +115,7 @@ async def begin(page: ThisPage, code: str) -> Response:
         return await save_first(page, code, key, posted)
     if "item" in posted:
         return await save_whole(page, key, posted)
-    start = await _start(page, code, posted)
+    start = await _start(page, code, posted_answers(posted))
     if start.has_faults or (start.hindrances and DESPITE not in posted):
         return _show(page, start, status=422)
     try:

@@ -46,7 +46,7 @@ class Start:
     @property
     def faults(self) -> list[tuple[str, str]]:
         """Return the errors in the typed dates, each with a link to its field."""
-        return [(f"#{field.name}", field.fault) for field in self.questions if field.fault]
+        return [(f"#{field.html_name}", field.fault) for field in self.questions if field.fault]
 
     @property
     def has_faults(self) -> bool:

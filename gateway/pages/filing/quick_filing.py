@@ -24,6 +24,7 @@ from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.filing.eligibility import Start, get_start
+from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.repeating_groups import changes_in
 from gateway.pages.forms.schema_form import ASKED, FilledForm
@@ -86,7 +87,7 @@ def show_beginning(
         existing=start.existing,
         has_identity=start.has_id_number,
         fields=fields,
-        faults=[(f"#{field.name}", field.fault) for field in fields if field.fault]
+        faults=[(f"#{field.html_name}", field.fault) for field in fields if field.fault]
         + ([("", message)] if message else []),
         registers=[(page.translate.pick(each["name"]), source_of(each, page.translate)) for each in start.registers],
         given=titles_of(
@@ -118,7 +119,8 @@ async def begin(page: ThisPage, code: str) -> Response:
     if "confirmation" not in item:
         raise NotFound("confirmation", code)
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
-    typed = {name: text_in(posted, name)[:100] for name in item["confirmation"]["found_by"]}
+    answers = posted_answers(posted)
+    typed = {name: text_in(answers, name)[:100] for name in item["confirmation"]["found_by"]}
     known = await asyncio.gather(account_of(page.rpc, page.actor), id_number_of(page.rpc, page.actor))
     try:
         begun = await _begin(page, key, code, *known, typed)
@@ -265,7 +267,8 @@ async def confirm(page: ThisPage, draft: str) -> Response:
         typed = FilledForm.posted(item, posted, page.translate)
         # an open page of release 0.3 does not name its questions
         changes = {
-            name: typed.content.get(name) for name in changes_in(posted, item, [*posted, *posted.getlist(ASKED)])
+            name: typed.content.get(name)
+            for name in changes_in(posted, item, [*posted_answers(posted), *posted.getlist(ASKED)])
         }
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:

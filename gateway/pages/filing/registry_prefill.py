@@ -16,6 +16,7 @@ from chassis.domain.case_responses import DraftFile
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of
+from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import id_number_of
@@ -72,7 +73,8 @@ async def _request_from_register(page: Page, draft: str, document: str, posted: 
     """Send a request to a register, with the answers that were typed on the page. If the answers have errors, show the
     page again with each error at its field."""
     id_number = await id_number_of(page.rpc, page.actor)
-    typed = {name: text_in(posted, name)[:MAX_TYPED] or None for name in posted}
+    answers = posted_answers(posted)
+    typed = {name: text_in(answers, name)[:MAX_TYPED] or None for name in answers}
     typed |= {str(name): id_number for name in posted.getlist(OWN)}
     try:
         await page.call(cases.consent_for_draft, draft, document, typed, id_number)
@@ -151,7 +153,7 @@ def _described(
         "reason": register["reason"],
         "is_lost": register["is_lost"],
         "faults": [
-            (f"#{each.name}", translate("form.fault", label=each.label, fault=each.fault))
+            (f"#{each.html_name}", translate("form.fault", label=each.label, fault=each.fault))
             for each in fields
             if each.fault
         ]

@@ -38,6 +38,7 @@ from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft, origin_query, url_after_row_button
 from gateway.pages.filing.questions import BACK, autocomplete_for
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
+from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
@@ -314,7 +315,8 @@ async def _page(
 
 def _url_of(opened: DraftContext, key: str) -> str:
     """Return the link to a field. A cell's field is on the page of its row."""
-    return f"{opened.address}/questions/{row}{origin_query('check')}#{key}" if (row := row_of(key)) else f"#{key}"
+    anchor = f"#{html_name(key)}"
+    return f"{opened.address}/questions/{row}{origin_query('check')}{anchor}" if (row := row_of(key)) else anchor
 
 
 def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:

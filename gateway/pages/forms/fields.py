@@ -12,6 +12,7 @@ from typing import Any, Final
 from chassis.domain import shared_option_lists
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier
+from gateway.pages.forms import field_names
 from gateway.pages.forms.formulas import Formula
 from onehall.contracts.questions import Kind, decimals, kind_of
 from onehall.contracts.questions.question import DECIMALS, ONE_LINE
@@ -95,6 +96,16 @@ class Field:
     """The title of a cell's row, with which its label begins."""
     is_requested: bool = False
     """Whether staff have asked to correct the answer."""
+
+    @property
+    def html_name(self) -> str:
+        """The name and the id of the control. A field without a schema is the page's own, such as a password."""
+        return field_names.html_name(self.name) if self.schema else self.name
+
+    @staticmethod
+    def for_scripts(condition: Mapping[str, Any]) -> dict[str, Any]:
+        """Return a condition such as `show_if` with the names of the controls that it reads."""
+        return {field_names.html_name(name): test for name, test in condition.items()}
 
     @property
     def own_label(self) -> str:

@@ -7,6 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, TypedDict
 
+from gateway.pages.forms.field_names import html_name
 from onehall.contracts.questions import Form, arithmetic, decimals
 from onehall.contracts.questions.arithmetic import Gap, Value
 
@@ -53,7 +54,7 @@ def formulas_of(form: Form, answers: Mapping[str, Any]) -> dict[str, Formula]:
             rest = _spell(arithmetic.compute("sum", others))
             name = own_cell
         return Operand(
-            name=name,
+            name=html_name(name),
             saved=_spell(scope.operand(name)),
             rest=rest,
             blank=_spell(Gap.PENDING if name in needed else Gap.LEFT_OUT),

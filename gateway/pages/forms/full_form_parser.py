@@ -14,6 +14,7 @@ from fastapi import HTTPException
 from starlette.datastructures import FormData
 
 from gateway.i18n import Catalogue
+from gateway.pages.forms.field_names import question_name
 from gateway.pages.forms.fields import as_posted, value_of
 from gateway.pages.forms.repeating_groups import ADD, OPEN, REMOVE, changes_in, is_row, row_of, with_changes
 from gateway.pages.forms.schema_form import ASKED, FilledForm
@@ -60,6 +61,7 @@ def passed_on(posted: FormData, form: FilledForm, *without: str) -> list[tuple[s
     kept = [
         (name, value)
         for name, value in fields_of(posted)
-        if name not in (*without, ADD, OPEN, REMOVE, ROW_CHANGES) and not row_of(value if name == ASKED else name)
+        if name not in (*without, ADD, OPEN, REMOVE, ROW_CHANGES)
+        and not row_of(value if name == ASKED else question_name(name))
     ]
     return [*kept, (ROW_CHANGES, form.row_changes)]

@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, ListedRow, RowList, Section, value_of
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from onehall.contracts.questions import ROW_ID, Form, flatten, unflatten
@@ -47,10 +48,11 @@ def changes_in(posted: FormData, item: Mapping[str, Any], keys: Iterable[Any] | 
     """Return the posted answers to some questions, by default those that were on the page, and the row that a button
     adds or removes. A question that was left empty has `None`."""
     form, changes = Form.of(item), dict[str, Any]()
+    answers = posted_answers(posted)
     for key in map(str, posted.getlist(ASKED) if keys is None else keys):
         question = form.question(key) if key in form.questions or is_row(form, row_of(key)) else None
         if question and question.kind != "rows" and not question.computed:
-            changes[key] = value_of(question.schema, posted.getlist(key))
+            changes[key] = value_of(question.schema, answers.getlist(key))
     if (row := pressed_row(posted, item)) and OPEN not in posted:
         changes[row] = None if REMOVE in posted else True
     return changes

@@ -15,6 +15,7 @@ from typing import Any
 from chassis.domain.case_responses import DraftConflict
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
+from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field, posted_values, value_of
 from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
@@ -95,7 +96,8 @@ class FilledForm:
         """
         form = Form.of(item)
         typed = [each for each in form.questions.values() if each.kind != "rows" and not each.computed]
-        read = {each.name: value_of(each.schema, posted.getlist(each.name)) for each in typed}
+        answers = posted_answers(posted)
+        read = {each.name: value_of(each.schema, answers.getlist(each.name)) for each in typed}
         content = {name: value for name, value in read.items() if value is not None}
         shown = form.asked(content) if is_whole else content
         return cls.filled(item, {name: value for name, value in content.items() if name in shown}, translate)

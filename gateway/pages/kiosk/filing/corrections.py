@@ -11,6 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_responses import CaseFile
 from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
+from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.full_form_parser import passed_on
 from gateway.pages.forms.repeating_groups import pressed_row
@@ -34,8 +35,8 @@ async def change_answer(page: ThisPage, number: str) -> Response:
     if "correct" not in file["actions"] and "supply" not in file["actions"]:
         return await show_over(page, file, corrected_form(page, file, posted), posted)
     name = text_in(posted, ANSWERED)
-    if KEPT in posted and not text_in(posted, name):
-        posted = FormData([*posted.multi_items(), *((name, value) for value in posted.getlist(BEFORE))])
+    if KEPT in posted and not text_in(posted, html_name(name)):
+        posted = FormData([*posted.multi_items(), *((html_name(name), value) for value in posted.getlist(BEFORE))])
     form = corrected_form(page, file, posted)
     answered = field_named(form, name)
     if answered and is_search(answered):
@@ -48,7 +49,7 @@ async def change_answer(page: ThisPage, number: str) -> Response:
 
 def _ask(page: Page, file: CaseFile, form: FilledForm, posted: FormData, field: Field) -> Response:
     url = f"{page.channel.base}/cases/{file['case']['number']}/correct"
-    others = passed_on(posted, form, field.name, CHANGED, ANSWERED, BEFORE, KEPT)
+    others = passed_on(posted, form, field.html_name, CHANGED, ANSWERED, BEFORE, KEPT)
     hidden = [*others, (ANSWERED, field.name), (ASKED, field.name), (BEFORE, str(field.value))]
     return show(page, file["item"], Question(field, form.content, f"{url}/questions", hidden, back=url, is_kept=False))
 

@@ -15,6 +15,7 @@ from chassis.domain.case_responses import DraftFile
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
+from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Choice, Field
 from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
@@ -210,4 +211,4 @@ def name_in(segment: str, item: dict[str, Any]) -> str:
 
 
 def answers_in(posted: FormData, item: dict[str, Any]) -> dict[str, Any]:
-    return with_changes(item, {}, changes_in(posted, item, posted))
+    return with_changes(item, {}, changes_in(posted, item, posted_answers(posted)))
