@@ -155,7 +155,7 @@ def test_staff_read_what_was_declared_and_record_what_they_find() -> None:
     gateway.post(path, data={"outcome": "confirmed"})
     untrue = {"outcome": "untrue", "check_note": "nobody lives there"}
     confirmation = gateway.post(path, data=untrue, headers=ENGLISH).text
-    assert ">nobody lives there</div>" in confirmation
+    assert ">nobody lives there</blockquote>" in confirmation
     assert translate("sure.untrue-ends") in confirmation
     assert ">nobody lives there</textarea>" in gateway.post(path, data=untrue | {"sure": "no"}).text
     assert len(rpc.of("cases.record_declaration_check")) == 1
