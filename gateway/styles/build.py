@@ -29,6 +29,7 @@ SHEETS = (
     "mending",
     "item-preview",
     "statistics",
+    "operator",
     "item-review",
     "item-editor",
 )
