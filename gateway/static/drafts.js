@@ -59,7 +59,7 @@
 
   const ask = (conflict) => {
     const box = document.createElement("div");
-    box.className = "oh-box";
+    box.className = "oh-card oh-card--large";
     const message = document.createElement("p");
     message.className = "govuk-body";
     message.textContent = conflict.said;

@@ -120,7 +120,7 @@
     panel.remove();
     if (form.parentElement.querySelector(".oh-upload")) return;
     form.hidden = false;
-    form.querySelector("input[type=file]").focus();
+    [...form.querySelectorAll("input[type=file]")].find((input) => !input.closest("[hidden]")).focus();
   };
 
   const begin = (chosen, form, file, thumbnail) => {
@@ -258,10 +258,14 @@
     const form = box.querySelector("form[enctype]");
     if (!form) return;
     // choosing a file or taking a photo starts the upload, so no button is needed
-    form.querySelector("button").hidden = true;
+    form.querySelector(":scope > button").hidden = true;
     form.classList.add("oh-hand-in--live");
-    // a device without a touch screen needs no camera button
-    for (const camera of form.querySelectorAll(".oh-camera")) camera.hidden = !navigator.maxTouchPoints;
+    // a device without a touch screen needs no camera button. On the others it is the main one
+    const camera = form.querySelector(".oh-camera");
+    if (camera && navigator.maxTouchPoints) {
+      camera.hidden = false;
+      camera.nextElementSibling.querySelector("label").classList.add("govuk-button--secondary");
+    }
     for (const input of form.querySelectorAll("input[type=file]")) {
       input.addEventListener("change", () => { if (input.files.length) void choose(box, form, input); });
     }

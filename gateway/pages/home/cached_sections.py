@@ -16,6 +16,7 @@ FEW: Final = 20
 """Up to this number of services, the home page shows no themes. The services fit on one page of the list, so nobody
 needs themes to find one."""
 MAX_POPULAR: Final = 3
+_BUSINESS: Final = ("business", "companies")
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +28,11 @@ class CachedSections:
     popular: Markup
     tiles: Markup
     subjects: Markup
+
+    @property
+    def has_business(self) -> bool:
+        """Whether the links for businesses can find a service."""
+        return any(group["code"] in _BUSINESS for group in (*self.data["life_events"], *self.data["themes"]))
 
 
 _MAX_CACHED: Final = 256

@@ -40,5 +40,5 @@ def scan(browser, base, kiosk, language="en"):
     )
     phone.set_default_timeout(SLOW * 1000)
     phone.goto(f"/bring#{ticket}")
-    expect(phone.locator(".oh-box").first).to_be_visible()
+    expect(phone.locator("#papers .oh-card").first).to_be_visible()
     return phone

@@ -349,6 +349,14 @@ def test_fields_set_inputmode_and_autocomplete_only_for_their_owner() -> None:
             assert 'autocomplete="off"' in attributes_of(kiosk_page, name)
 
 
+def test_adding_a_missing_document_is_a_main_button() -> None:
+    requirements = [{"code": document["code"], "types": ["jpeg"]} for document in PERMIT["documents"]]
+    draft = FakeDraft(PERMIT, EXAMPLE, documents=documents_of(*requirements, missing=["identity-card"]))
+    page = signed_in(draft.answers)[1].get(CHECK).text
+    for control in ("file", "camera"):
+        assert f'<label class="govuk-button oh-choose__label" for="{control}-identity-card"' in page
+
+
 def test_a_clerk_notes_the_originals_on_the_last_page() -> None:
     requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
     draft = FakeDraft(PERMIT, EXAMPLE, documents=documents_of(*requirements, missing=["identity-card"]))
@@ -356,7 +364,11 @@ def test_a_clerk_notes_the_originals_on_the_last_page() -> None:
     page = gateway.get(f"/hall/visit{CHECK}").text
     # the page also asks for documents that may follow later, because the case is accepted at once only if somebody has
     # seen them
-    assert re.findall(r'name="seen" value="([^"]+)"', page) == ["identity-card", "photo", "ground-proof"]
+    assert re.findall(r'name="seen" type="checkbox" value="([^"]+)"', page) == [
+        "identity-card",
+        "photo",
+        "ground-proof",
+    ]
     submit(gateway, {"seen": "identity-card"}, base="/hall/visit")
     assert rpc.of("cases.submit_draft")[0][1]["seen"] == ["identity-card"]
     assert 'name="seen"' not in signed_in(draft.answers)[1].get(CHECK).text

@@ -84,6 +84,29 @@ def test_life_event_tile_links_to_its_main_service(is_signed_in: bool) -> None:
     ]
 
 
+def test_every_tile_says_what_it_leads_to() -> None:
+    page = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE})).get("/?lang=en").text
+    lines = re.findall(r'oh-tile__name.*\s*<span class="oh-wide-only">([^<]+)', page)
+    assert lines == [BIRTH["name"], NAME["en"], CARD["en"], "2 services"]
+
+
+@pytest.mark.parametrize(("theme", "is_shown"), [("companies", True), ("registration", False)])
+def test_links_for_businesses_need_a_service_for_them(theme: str, is_shown: bool) -> None:
+    guide = GUIDE | {"themes": [{"code": theme, "total": 1, "items": [SERVICE]}]}
+    page = make_gateway_client(FakeRpc({"cases.get_guide": guide})).get("/").text
+    assert ('id="business"' in page) == is_shown
+
+
+def test_the_footer_does_not_repeat_the_links_of_the_home_page() -> None:
+    gateway = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}))
+    home, _, own_footer = gateway.get("/").text.partition("<footer")
+    footer = gateway.get("/help").text.partition("<footer")[2]
+    for url in ("/progress", "/verify", "/bulletins/", "/answers/", "/figures/", "/messages/new"):
+        assert f'href="{url}"' in home
+        assert f'href="{url}"' not in own_footer
+        assert f'href="{url}"' in footer
+
+
 def test_small_catalogue_shows_no_themes() -> None:
     page = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE | {"total": 8}})).get("/").text
     assert "/?theme=registration" not in page

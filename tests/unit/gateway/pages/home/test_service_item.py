@@ -43,14 +43,15 @@ def test_page_shows_every_part_of_the_item(code: str, language: str) -> None:
     unit = item["day_unit"]
     documents, steps, result = item["documents"], item["steps"], item["result"]
     fetched = [translate.pick(each["name"]) for each in documents if each["source"] != "applicant"]
+    brought = [document for document in documents if document["source"] == "applicant"]
     expected = [
         *(translate.pick(item[name]) for name in ("name", "summary", "region_name", "legal_basis")),
-        *(translate.word(name, item[name]) for name in ("kind", "audience", "level")),
+        *(translate.word(name, item[name]) for name in ("kind", "level")),
         *(limit_in_words(item[name], unit, translate) for name in ("promised_days", "statutory_days")),
         translate.pick(item["fee"]["text"]),
         *(translate.pick(each["name"]) for each in (*documents, *steps, result)),
         *([translate("item.we-fetch", names=translate("list.separator").join(fetched))] if fetched else []),
-        *(translate("item.electronic") for each in documents if each["electronic"] and each["source"] == "applicant"),
+        *(translate("item.electronic") for each in brought if each["electronic"] and each["code"] != "photo"),
         *(translate("item.may-follow") for each in documents if each.get("may_follow")),
         *(translate("item.may-be-declared") for each in documents if each.get("may_be_declared")),
         *(translate.word("where", channel) for channel in item["channels"]),
@@ -141,6 +142,22 @@ def test_without_a_place_in_the_guide_the_directory_says_where_to_go() -> None:
     item = guide() | {"contacts": {"office": office, "halls": [office | {"code": "centre", "name": "市民中心"}]}}
     read = text_of(make_gateway_client(FakeRpc({"cases.get_item": item})).get("/items/dog?lang=zh-Hans").text)
     assert [read.count(each) for each in (*office.values(), "市民中心", "没有列出材料")] == [1] * 5
+
+
+@pytest.mark.parametrize(("words", "shown"), [({}, "周一至周五"), ({"hours": "周一上午"}, "周一上午")])
+def test_a_service_has_one_set_of_opening_hours(words: dict[str, str], shown: str) -> None:
+    office = {"address": "思源大道1号", "hours": "周一至周五"}
+    hall = office | {"code": "centre", "name": "市民中心", "hours": "周一至周六"}
+    item = guide() | {"guide": words, "contacts": {"office": office, "halls": [hall]}}
+    page = make_gateway_client(FakeRpc({"cases.get_item": item})).get("/items/dog?lang=zh-Hans").text
+    assert re.findall("周一(?:至周.|上午)", text_of(page)) == [shown]
+
+
+@pytest.mark.parametrize(("audience", "is_shown"), [("individual", False), ("organisation", True), ("any", True)])
+def test_who_can_apply_is_left_out_if_it_would_only_say_people(audience: str, is_shown: bool) -> None:
+    item = offered("elderly-card") | {"audience": audience}
+    page = make_gateway_client(FakeRpc({"cases.get_item": item})).get("/items/elderly-card?lang=en").text
+    assert ("Who can apply" in page) == is_shown
 
 
 def test_all_chinese_on_an_english_page_is_marked() -> None:
