@@ -90,7 +90,7 @@ def test_the_access_log_names_the_service_and_groups_one_access_into_one_entry(b
 
         def entries():
             page.goto(f"/account/access-log?number={number}")
-            return page.locator("main .oh-message")
+            return page.locator("main .oh-row")
 
         wait_until("both parts of the look are there", lambda: entries().locator("a[href^='/cases/']").count() == 2)
         expect(entries()).to_have_count(1)

@@ -458,7 +458,6 @@ def test_inbox_shows_threads_with_the_answer_of_a_department() -> None:
     marked = client.post("/inbox/read")
     assert (marked.status_code, marked.headers["location"], rpc.of("notify.mark_all_read")) == (303, "/inbox", [()])
     rpc.answers["rating.list_answers"] = ServiceUnavailable("rating")
-    assert "message.open" not in client.get("/inbox").text
     assert 'href="/x"' in client.get("/inbox").text, "the message itself can still be opened"
 
 

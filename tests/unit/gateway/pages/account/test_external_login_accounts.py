@@ -152,7 +152,7 @@ def test_the_security_page_has_no_button_that_must_fail() -> None:
 def test_a_message_about_a_change_is_announced_only_if_there_is_an_address(address: str | None, text: str) -> None:
     codes = {"mail": {"address": None, "is_factor": False}, "sms": {"address": address, "is_factor": False}}
     page = own(get_security=SECURITY | {"codes": codes})[0].get("/account/security?done=1&lang=en").text
-    assert f"<p>{CATALOGUES['en'](text)}</p>" in page
+    assert f'role="status">{CATALOGUES["en"](text)}<' in page
 
 
 def test_closing_asks_for_no_password_that_does_not_exist_and_is_not_offered_to_staff() -> None:

@@ -23,5 +23,5 @@ def test_an_invitation_to_rate_is_a_link_below_the_decision(events: list[str], h
     thread = {"name": NAME, "number": "OH-1", "message": None, "is_new": True, "messages": messages}
     _, gateway = signed_in({"notify.open_inbox": {"items": [thread], "next": None, "unread": 0}, "cases.get_named": {}})
     page = gateway.get("/inbox").text
-    assert re.findall(r'id="thread-[^"]+">([^<]+)', page) == [headline]
+    assert re.findall(r'id="thread-[^"]+"><a [^>]*href="/cases/OH-1">([^<]+)', page) == [headline]
     assert ('href="/cases/OH-1/rating"' in page) == invites
