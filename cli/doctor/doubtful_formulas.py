@@ -21,6 +21,7 @@ _WITH_FORMULAS: Final = text(
 )
 _CODES: Final = {
     formula_checks.UNCONVERTED: "formulas-mix-units",
+    formula_checks.OTHER_MEASURES: "formulas-mix-units",
     formula_checks.PERHAPS_CONVERTED: "formulas-mix-units",
     formula_checks.UNASKED_OPERAND: "formulas-lack-answers",
 }

@@ -36,4 +36,5 @@ def _every(item: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doub
     yield from persons.find(item["form"]["properties"], answers, everybody)
     yield from persons.find_in_rows(item["form"]["properties"], answers)
     yield from numbers.find(item["form"]["properties"], answers)
+    yield from numbers.find_negative(item["form"]["properties"], answers)
     yield from numbers.find_counted_twice(item, answers)

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from onehall.contracts.doubts.doubt import Doubt
-from onehall.contracts.questions import Condition, cell_key, kind_of
+from onehall.contracts.questions import Condition, cell_key, decimals, kind_of
 from onehall.contracts.telephones import telephone
 
 _MIN_LENGTH: Final = 8
@@ -30,6 +30,15 @@ def find(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[
         for other in field.get("x-unlike", ()):
             if answers.get(name) and answers.get(name) == answers.get(other):
                 yield Doubt(name, "same-answer", other)
+
+
+def find_negative(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:
+    """Find computed money below zero. Where the item names a minimum, it has decided whether that may be."""
+    for name, field in properties.items():
+        if "x-computed" in field and kind_of(field) == "amount" and "x-minimum" not in field:
+            amount = decimals.number_of(answers.get(name))
+            if amount is not None and amount < 0:
+                yield Doubt(name, "negative")
 
 
 def find_counted_twice(item: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:

@@ -5,22 +5,32 @@ These are not among `item_rules`, because a published item with such a formula m
 
 from __future__ import annotations
 
+import re
+import unicodedata
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts.questions import Form, Question, decimals
-from onehall.contracts.questions.unit_conversion import CONVERT_UNITS, conversion_powers, find_unit
+from onehall.contracts.questions.unit_conversion import CONVERT_UNITS, conversion_powers, find_unit, split_unit
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.item_questions import walk_questions
 from services.cases.catalogue.validation.error_messages import item_error
 
 UNCONVERTED: Final = "units-unconverted"
-"""The only problem for which a new version is refused."""
+OTHER_MEASURES: Final = "units"
 PERHAPS_CONVERTED: Final = "units-perhaps-converted"
 CONVERTED_TWICE: Final = "units-converted-twice"
 UNASKED_OPERAND: Final = "operand-unasked"
+_REFUSED: Final = (UNCONVERTED, OTHER_MEASURES)
+"""The problems for which a new version is refused."""
+
+# Other words in brackets may be notes, as in 职工（男）, or count things that can be added, such as 台 and 套.
+_MEASURE_IN_TITLE: Final = re.compile(
+    r"\((?:单位:)?(周?年|个?月|周|天|日|小时|分钟|[千厘毫]?米|公里|平方米|m2|平方公里|亩|公顷|立方米|升|吨|千?克|公?斤)\)"
+)
+_SYNONYMS: Final = {"周年": "年", "个月": "月", "日": "天", "公里": "千米", "m2": "平方米", "公斤": "千克"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,17 +53,20 @@ def find_problems(description: Mapping[str, Any]) -> Iterator[FormulaProblem]:
             yield FormulaProblem(
                 kind, question, item_error(description["code"], f"{path}.x-computed", kind, units=named)
             )
+        if measures := _list_clashing_measures(question, operation, operands, readable):
+            error = item_error(description["code"], f"{path}.x-computed", OTHER_MEASURES, units=", ".join(measures))
+            yield FormulaProblem(OTHER_MEASURES, question, error)
         if path.startswith("$.form") and (name := _find_unasked_operand(question, operation, operands, readable)):
             error = item_error(description["code"], f"{path}.x-computed", UNASKED_OPERAND, field=name)
             yield FormulaProblem(UNASKED_OPERAND, question, error)
 
 
 def list_errors(description: Mapping[str, Any]) -> list[ItemError]:
-    return [problem.error for problem in find_problems(description) if problem.kind == UNCONVERTED]
+    return [problem.error for problem in find_problems(description) if problem.kind in _REFUSED]
 
 
 def list_warnings(description: Mapping[str, Any]) -> list[ItemError]:
-    return [problem.error for problem in find_problems(description) if problem.kind != UNCONVERTED]
+    return [problem.error for problem in find_problems(description) if problem.kind not in _REFUSED]
 
 
 def require_converted_units(description: Mapping[str, Any]) -> None:
@@ -76,6 +89,26 @@ def _check_units(question: Question, operation: str, operands: list[str], units:
     if any((factor - 1) * (needed - 1) > 0 for factor in factors):
         return PERHAPS_CONVERTED
     return UNCONVERTED
+
+
+def _list_clashing_measures(question: Question, operation: str, operands: list[str], readable: Form) -> list[str]:
+    """Return the units of terms that cannot be added or compared, such as years and months. A whole number has its
+    unit only in its title, where `item_rules` does not look."""
+    if operation in ("product", "quotient"):
+        return []
+    terms = [term for term in map(readable.question, operands) if term]
+    if operation != "share":
+        terms.append(question)
+    declared = set()
+    in_titles = set()
+    for term in terms:
+        title = unicodedata.normalize("NFKC", term.title.get("zh-Hans", ""))
+        if unit := find_unit(term.schema):
+            declared.add(split_unit(unit)[1])
+        elif found := _MEASURE_IN_TITLE.search(title):
+            in_titles.add(found[1])
+    measures = {_SYNONYMS.get(unit, unit) for unit in declared | in_titles} - {""}
+    return sorted(measures) if in_titles and len(measures) > 1 else []
 
 
 def _constant_factors(operation: str, operands: list[str]) -> list[Decimal]:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from onehall.contracts.doubts import Doubt, find_doubts
 from onehall.contracts.questions import Form, flatten
 from onehall.contracts.questions.form import FiledApplication
 from services.cases.catalogue.source.compiler import compile_item
@@ -84,6 +85,32 @@ def test_a_formula_keeps_its_arithmetic_but_a_doubtful_one_is_reported(formula, 
     assert [error.translations.key for error in report.errors] == errors
     assert [warning.translations.key for warning in report.warnings] == warnings
     assert file_form(report.descriptions[0], rate=12)[0].get("c") == value
+
+
+@pytest.mark.parametrize(
+    ("operation", "first", "second", "is_refused"),
+    [
+        ("sum", number("年", kind="number"), number("个月", kind="number"), True),
+        ("difference", number("年"), number("天", kind="number"), True),
+        ("share", number(title="自留地（亩）"), number("平方米"), True),
+        ("sum", number("个月", kind="number"), number("月", kind="number"), False),
+        ("sum", number(title="职工（男）", kind="number"), number(title="职工（女）", kind="number"), False),
+        ("product", number("吨", kind="number"), number("天", kind="number"), False),
+    ],
+)
+def test_whole_numbers_in_different_measures_are_not_added(operation, first, second, is_refused):
+    formula = {"title": "合计", "convert_units": True, operation: ["a", "b"]}
+    report = check(subsidy_source(a=first, b=second, c=formula))
+    assert [error.translations.key for error in report.errors] == (["units"] if is_refused else [])
+
+
+@pytest.mark.parametrize(
+    ("refund", "keys", "is_doubted"), [("9000", {}, True), ("8000", {}, False), ("9000", {"min": -5000}, False)]
+)
+def test_a_negative_amount_gets_a_warning_unless_its_minimum_allows_it(refund, keys, is_doubted):
+    item = subsidy_item(own=subsidy_source()["asks"]["费用"]["own"] | keys)
+    form, _ = file_form(item, has_refund=True, refund=refund)
+    assert find_doubts(item, form) == ([Doubt("own", "negative")] if is_doubted else [])
 
 
 def test_a_subtrahend_that_is_not_asked_counts_as_zero():
