@@ -14,6 +14,7 @@ from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN
 from gateway.pages.documents.evidence import fetched
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
+from gateway.pages.forms.repeating_groups import group_of
 from gateway.web.page import text_in
 from onehall.contracts.correction_reasons import OTHER, with_reason
 from onehall.contracts.questions import Form, conditional_documents
@@ -146,8 +147,25 @@ def answered_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     request = _last_request(file)
     if not answers or not request or answers[-1]["sequence"] < request["sequence"] or file["case"]["decision"]:
         return None
-    named = [_thing(each, file["item"], translate) for each in _things_in(request)]
+    named = []
+    for thing in _things_in(request):
+        text = _thing(thing, file["item"], translate)
+        if "field" in thing and _is_as_before(file, thing["field"], request["sequence"]):
+            text = translate("staff-case.as-before", question=text)
+        named.append(text)
     return {"at": request["at"], "things": named, "note": request.get("note"), "reply": answers[-1]["note"]}
+
+
+def _is_as_before(file: CaseFile, key: str, since: int) -> bool:
+    """Return whether an answer, with its rows, is known to be what it was at this entry of the history."""
+    if "answer_changes" not in file:
+        return False
+    for change in file["answer_changes"]:
+        if (change["sequence"] or 0) < since:
+            continue
+        if change["changed"] is None or any(key in (name, group_of(name)) for name in change["changed"]):
+            return False
+    return True
 
 
 def forms_of(file: CaseFile, translate: Catalogue, posted: FormData) -> list[ActionForm]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import unicodedata
 from typing import Final
 
 from starlette.datastructures import FormData
@@ -26,6 +27,28 @@ def group_comparisons(file: CaseFile, translate: Catalogue) -> dict[str, list[st
         if outcome := file["filed_by"]["comparisons"].get(name):
             grouped.setdefault(outcome, []).append(translate.pick(field["x-title"]))
     return grouped
+
+
+def list_other_names(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+    """Return a title and a warning if the form has another name than the account. An unverified name counts as not
+    compared, because an equal one proves nothing. A different one is still worth a look."""
+    if "filed_by" not in file:
+        return []
+    filer = file["filed_by"]
+    account = filer["agent"] if filer["company"] else filer["person"]
+    if account is None or account["verification"]:
+        return []
+    warnings = []
+    for name, field in file["item"].get("form", {}).get("properties", {}).items():
+        is_open = field.get("x-known") == "name" and filer["comparisons"].get(name) == "not-compared"
+        answer = file["case"]["form"].get(name) if is_open else None
+        if answer and _letters(answer) != _letters(account["name"]):
+            warnings.append((translate.pick(field["x-title"]), translate("filed-by.other-name", name=account["name"])))
+    return warnings
+
+
+def _letters(name: str) -> str:
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", name).casefold()))
 
 
 def read_choice(posted: FormData) -> dict[str, str]:

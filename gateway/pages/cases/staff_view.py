@@ -29,12 +29,14 @@ from gateway.pages.cases import (
 from gateway.pages.cases.action_forms import Choice, Correction
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.row_documents import rows_of_documents
+from gateway.pages.forms.fields import Field
 from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 from onehall.contracts.questions import Form
+from onehall.contracts.questions.arithmetic import Gap
 
 BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
 """The actions that the page's first button can have. It takes the first of them that is possible for the case."""
@@ -94,6 +96,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     is_officer = page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work
     # the page says who has the case before it offers to return it, so it does not offer that twice
     system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
+    unknown = _find_unknown(file, common["form"])
     shown_elsewhere = (begins_with, *hidden, *(["release"] if system else []))
     return {
         "history": file["history"],
@@ -103,16 +106,17 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),
         "waived": [name for code, name in action_forms.documents_of(file, page.translate) if code in waived],
-        "rows": (rows := _rows(common["form"], documents, file, correction)),
+        "rows": (rows := _rows(common["form"], documents, file, correction, unknown)),
         "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
-        "tables": _tables(common["form"], rows, correction),
+        "tables": _tables(common["form"], rows, correction, unknown),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
         "unanswered": unanswered,
-        "others": _others(file, common, correction, with_files),
+        "others": _others(file, common, correction, with_files)
+        + _list_left_out(file, common["form"], correction, page),
         "correction": correction,
         "answered": action_forms.answered_of(file, page.translate),
         "differing": action_forms.differing_of(file, page.translate),
-        "doubts": _warnings(common["form"]),
+        "doubts": filed_by.list_other_names(file, page.translate) + _warnings(common["form"]),
         "repeats": file.get("repeats", ()),
         "answers_in_words": partial(answers_in_words, file["item"], common["form"].content, page),
         "begins_with": begins_with,
@@ -173,6 +177,39 @@ def _warnings(form: FilledForm | None) -> list[tuple[str, str]]:
     return [(field.label, field.doubt) for field in fields if field.doubt]
 
 
+def _find_unknown(file: CaseFile, form: FilledForm | None) -> set[str]:
+    """Return the keys of the computed values that the answers do not give."""
+    answers = Form.of(file["item"]).walk(form.content) if form and form.content else ()
+    return {answer.key for answer in answers if answer.is_asked and answer.gap is Gap.UNKNOWN}
+
+
+def _describe_value(form: FilledForm, field: Field, unknown: Collection[str]) -> str:
+    return form.translate("staff-case.unknown") if field.name in unknown else form.answer(field, masked=False)
+
+
+def _list_left_out(
+    file: CaseFile, form: FilledForm | None, correction: Correction | None, page: Page
+) -> list[dict[str, Any]]:
+    """Return the questions without an answer that staff can request, unless the page has their checkbox elsewhere."""
+    if form is None or correction is None:
+        return []
+    elsewhere = set(file.get("unanswered", ()))
+    for change in file.get("answer_changes", ()):
+        elsewhere.update(change["changed"] or ())
+    return [
+        {
+            "name": page.translate("staff-case.left-out", question=field.label),
+            "is_seen": False,
+            "is_declared": False,
+            "ask": correction.fields[field.name],
+        }
+        for section in form.sections
+        for field in section.fields
+        if field.is_asked and not (field.has_answer or field.row_title)
+        if field.name in correction.fields and field.name not in elsewhere
+    ]
+
+
 def _lost_basis(file: CaseFile) -> Sequence[dict[str, Any]]:
     """Return the other parts of the joint case on which this case depends, if they are no longer approved."""
     parts = file["joint"]["parts"] if file["joint"] else ()
@@ -214,7 +251,11 @@ def _shown_as(file: dict[str, Any]) -> str:
 
 
 def _rows(
-    form: FilledForm | None, documents: Sequence[dict[str, Any]], file: CaseFile, correction: Correction | None
+    form: FilledForm | None,
+    documents: Sequence[dict[str, Any]],
+    file: CaseFile,
+    correction: Correction | None,
+    unknown: Collection[str],
 ) -> list[Row]:
     """Return the rows of the page. First comes each document that proves answers according to the item (`x-shown-by`),
     with these answers beside it. The next row has the other documents and answers. Last come the rows of repeating
@@ -230,8 +271,11 @@ def _rows(
             beside[each["code"]] = []
     cells: dict[tuple[str, str], list[Answer]] = {}
     others: list[Answer] = []
-    for field in form.answered if form else ():
-        value = form.answer(field, masked=False) if form else ""
+    fields = [field for section in form.sections for field in section.fields] if form else []
+    for field in fields:
+        if not (field.is_asked and field.has_answer) and field.name not in unknown:
+            continue
+        value = _describe_value(form, field, unknown) if form else ""
         answer = Answer(field.name, field.label, value, field.name in differing, can_be_asked.get(field.name))
         if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
             beside.get(document, others).append(answer)
@@ -244,7 +288,9 @@ def _rows(
     return [*first, *([Row(left, others)] if left or others else []), *last]
 
 
-def _tables(form: FilledForm | None, rows: Sequence[Row], correction: Correction | None) -> list[Table]:
+def _tables(
+    form: FilledForm | None, rows: Sequence[Row], correction: Correction | None, unknown: Collection[str]
+) -> list[Table]:
     """Return a table for each repeating group. A cell that is also shown beside a document has its checkbox there."""
     if form is None or not form.has_rows:
         return []
@@ -262,7 +308,7 @@ def _tables(form: FilledForm | None, rows: Sequence[Row], correction: Correction
             tables[group].columns[column] = cell.own_label
         if cell.is_asked:
             ask = correction.fields.get(cell.name) if correction and cell.name not in placed else None
-            answer = Answer(cell.name, cell.label, form.answer(cell, masked=False), is_different=False, ask=ask)
+            answer = Answer(cell.name, cell.label, _describe_value(form, cell, unknown), is_different=False, ask=ask)
             tables[group].rows.setdefault(cell.row_title, {})[column] = answer
     return list(tables.values())
 

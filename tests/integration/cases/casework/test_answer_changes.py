@@ -82,6 +82,14 @@ def test_a_correction_that_changes_no_answer_marks_nothing(shop):
     assert "改动" not in shop.words()
 
 
+def test_a_requested_answer_that_comes_back_as_it_was_says_so(shop):
+    shop.correct(remark="二楼")
+    assert "联系电话（与原来相同）" in shop.words()
+    shop.request("telephone")
+    shop.correct(**PHONE)
+    assert "与原来相同" not in shop.words()
+
+
 def test_staff_may_ask_again_for_what_was_changed_unasked_and_for_nothing_else(shop):
     shop.correct(place="建设路99号", remark="二楼")
     with pytest.raises(CorrectionAlreadyRequested):

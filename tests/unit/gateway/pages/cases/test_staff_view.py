@@ -13,6 +13,7 @@ import pytest
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases import move_or_delete_file
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
+from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.gateway.fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
 
@@ -266,3 +267,25 @@ def test_correction_request_from_a_previous_system_is_shown_once() -> None:
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
     page = staff(file={"case": waiting, "history": [correction]})[1].get(PAGE).text
     assert page.partition('id="missing-title"')[2].partition("</section>")[0].count("page two of the lease") == 1
+
+
+def test_staff_read_what_is_unknown_and_can_ask_for_what_was_left_out() -> None:
+    form = {"cost": "0.8", "has_refund": False, "own": "8000.00"}
+    item = subsidy_item() | {"documents": []}
+    _, gateway = staff(file={"item": item, "case": CASE | {"form": form}})
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    words = " ".join(re.sub("<[^>]*>", " ", page).split())
+    assert f"申请补助 {translate('staff-case.unknown')}" in words
+    assert "报销的一半" not in words, "nobody was asked for what it is computed from"
+    boxes = re.findall(r'name="missing_field" value="(\w+)"', page)
+    assert sorted(boxes) == ["cost", "has_refund", "rate"]
+
+
+@pytest.mark.parametrize(("account", "is_warned"), [("陈未核", True), ("王 别人", False)])
+def test_a_name_other_than_that_of_an_unverified_account_stands_out(account: str, is_warned: bool) -> None:
+    item = subsidy_item(full_name={"title": "姓名", "known": "name"}) | {"documents": []}
+    filer = {"identity": "unverified", "route": "self", "agent": None, "company": None}
+    filer |= {"person": {"name": account, "verification": None}, "comparisons": {"full_name": "not-compared"}}
+    _, gateway = staff(file={"item": item, "case": CASE | {"form": {"full_name": "王别人"}}, "filed_by": filer})
+    warning = translate("filed-by.other-name", name=account)
+    assert (warning in gateway.get(PAGE, headers=ENGLISH).text) is is_warned
