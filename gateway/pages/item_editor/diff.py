@@ -107,7 +107,9 @@ def _asked(item: Description) -> Iterator[tuple[tuple[str, str], Mapping[str, st
         for each in question.columns.values() or [question]:
             if not each.computed:
                 is_required = each.is_required or bool(each.requirements)
-                yield (f"{question.name}.{each.name}", each.kind), each.title, is_required
+                # the same answer in another notation is no new data
+                kind = {"number": "decimal", "amount": "decimal", "choices": "choice"}.get(each.kind, each.kind)
+                yield (f"{question.name}.{each.name}", kind), each.title, is_required
     for document in form.documents:
         yield (document.code, "document"), document.described["name"], document.is_required
 
@@ -245,6 +247,8 @@ class _Words:
                 return semicolon.join(f"{label}{colon}{text}" for label, text in texts if text)
             case _ if value in self.names and key not in _FAMILIES:
                 return self.translate.pick(self.names[value])
+            case _ if key == "x-known" and f"editor.known-{value}" in self.translate:
+                return self.translate(f"editor.known-{value}")
         return self.translate.word(_FAMILIES.get(key, "item-value"), value)
 
 

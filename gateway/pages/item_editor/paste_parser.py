@@ -17,9 +17,10 @@ _HEADING: Final = re.compile(r"[一二三四五六七八九十]+、\s*(.+)|【(.
 _SUBHEADING: Final = re.compile(rf"[(（][一二三四五六七八九十]+[)）]\s*([^:：\s{_BOXES}]+)")
 _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:\w{2,}\t\t)+\w{2,}\t")
 """A row of a printed form, with an empty cell after each label."""
-_COUNTED: Final = "人个台间天份户套辆张次岁"
+_COUNTED: Final = (*"人个台间天份户套辆张次岁月", "个月")
 _UNIT: Final = re.compile(
-    rf"[(（](万?元(?:/[年月日天])?|平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|%|年|分|[{_COUNTED}])[)）]$"
+    r"[(（]([千万亿]?元(?:/[年月日天])?|平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
+    rf"|{'|'.join(_COUNTED)})[)）]$"
 )
 _KINDS: Final = {
     "^(是否|有无|能否)|是否|吗[?？]?$": {"kind": "yes-no"},

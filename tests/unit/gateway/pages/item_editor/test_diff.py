@@ -55,3 +55,14 @@ def test_a_part_of_a_bundle_is_described_in_the_words_of_the_joint_form():
     [food] = (each.after for each in changes if each.after.startswith("食品经营许可"))
     assert "厨房面积" in food
     assert not any(word in food for word in ("注册资本", "company", "lease"))
+
+
+def test_a_whole_number_that_becomes_a_decimal_is_no_new_data():
+    before, after = (item(asks={"犬只": {"age": {"title": "犬龄", "kind": kind}}}) for kind in ("number", "decimal"))
+    assert list_new_data(before, after) == []
+
+
+def test_a_prefilled_fact_is_named_in_words():
+    changes = list_changes(item(), item(applicant=["company_name", "employer"]), {}, CATALOGUES["zh-Hans"])
+    added = " ".join(change.after for change in changes)
+    assert ("自动填入：企业名称" in added, "employer" in added) == (True, False)
