@@ -61,6 +61,7 @@ from gateway.web.download_fallback import CannotSave, on_cannot_save
 from gateway.web.error_handlers import (
     on_double_submit,
     on_error,
+    on_form_replaced,
     on_http_error,
     on_invalid_request,
     on_mandate_changed,
@@ -68,7 +69,7 @@ from gateway.web.error_handlers import (
     on_sign_in_needed,
 )
 from gateway.web.form_recovery import OpenedByAnother
-from gateway.web.page import MandateChanged, SignInNeeded
+from gateway.web.page import FormReplaced, MandateChanged, SignInNeeded
 from gateway.web.request_middleware import (
     FormRecoveryMiddleware,
     PreferenceCookieMiddleware,
@@ -179,6 +180,7 @@ def _handle_errors(app: FastAPI) -> None:
         app.add_exception_handler(error, on_error)
     app.add_exception_handler(SignInNeeded, on_sign_in_needed)
     app.add_exception_handler(MandateChanged, on_mandate_changed)
+    app.add_exception_handler(FormReplaced, on_form_replaced)
     app.add_exception_handler(OpenedByAnother, on_opened_by_another)
     app.add_exception_handler(DoubleSubmit, on_double_submit)
     app.add_exception_handler(CannotSave, on_cannot_save)

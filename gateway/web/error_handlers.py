@@ -374,6 +374,11 @@ async def on_double_submit(request: Request, _: Exception) -> Response:
     return RedirectResponse(url, 307)
 
 
+async def on_form_replaced(_: Request, error: Exception) -> Response:
+    """Nothing typed is restored, because it would then stand under words that its author has not read."""
+    return RedirectResponse(error.args[0], 303)
+
+
 async def on_mandate_changed(request: Request, error: Exception) -> Response:
     """Redirect a visitor who no longer acts for the same person to the page of their mandates or companies, which
     shows for whom they act now. If the mandate has ended, delete its cookie."""

@@ -74,6 +74,10 @@ class MandateChanged(Exception):
     `over`, or they now act for somebody else (`changed`)."""
 
 
+class FormReplaced(Exception):
+    """A draft has moved to other questions since its page was opened. The argument is the URL at which it goes on."""
+
+
 class SignInNeeded(Exception):
     """The page needs a sign-in. The argument is the URL to which the sign-in leads back."""
 

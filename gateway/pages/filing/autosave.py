@@ -19,7 +19,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.form_recovery import OPENER
-from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page import FormReplaced, Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyDrafts
 
 router = APIRouter(prefix="/drafts")
@@ -50,6 +50,10 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
     changes = changes_in(posted, item, [question_name(str(name)) for name in posted.getlist(CHANGED)[:MAX_FIELDS]])
     try:
         saved = await _save(page, draft, item["code"], changes, posted)
+    except FormReplaced as replaced:
+        # with the new revision, the old page could save under the new words without a conflict
+        link = {"address": replaced.args[0], "name": page.translate("draft.renew")}
+        return JSONResponse({"said": page.translate("draft.renewed-elsewhere"), "page": link}, 409)
     except TooManyDrafts:
         return _refuse_script(page, "draft.too-many", 409)
     except NotFound:
@@ -86,9 +90,18 @@ async def save_draft(
     page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData, base: int | None = None
 ) -> SavedDraft:
     """Save answers of a posted form in a draft, and return the response of `cases`. `base` is the revision that the
-    form showed, if the form itself cannot name it."""
+    form showed, if the form itself cannot name it.
+
+    Raise `FormReplaced` if the draft has other questions now. The answers to those that are the same are saved."""
     known = revision_in(posted) if base is None else base
-    return await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
+    saved = await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
+    answered = _version_in(posted)
+    if 0 < answered < saved["item_version"]:
+        before = await page.items.get(item, answered)
+        now = await page.items.get(item, saved["item_version"])
+        if before.get("form") != now.get("form"):
+            raise FormReplaced(f"{page.channel.base}/drafts/{draft}?renewed=1")
+    return saved
 
 
 def save_in(posted: FormData) -> dict[str, Any]:
@@ -144,14 +157,19 @@ async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
 async def earlier_version_in(page: Page, code: str, posted: FormData) -> dict[str, int]:
     """Return the version of a posted form as an argument for `cases`, if other questions were published since. A draft
     begins in the version whose words were answered."""
-    text = text_in(posted, "item_version")
-    if not (text.isascii() and text.isdecimal() and len(text) < 10):
+    version = _version_in(posted)
+    if not version:
         return {}
     published = await page.items.get(code)
-    if not 0 < int(text) < published["version"]:
+    if version >= published["version"]:
         return {}
-    answered = await page.items.get(code, int(text))
-    return {"item_version": int(text)} if answered["online"] and answered["form"] != published.get("form") else {}
+    answered = await page.items.get(code, version)
+    return {"item_version": version} if answered["online"] and answered["form"] != published.get("form") else {}
+
+
+def _version_in(posted: FormData) -> int:
+    text = text_in(posted, "item_version")
+    return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
 
 
 def revision_in(posted: FormData) -> int:

@@ -264,6 +264,8 @@ async def _page(
         form = opened.without_early_days(form)
     if posted is not None:
         form = form.with_more_warnings(other_person or {}).with_unseen_warnings(posted)
+    if opened.found.get("earlier_answers"):
+        form = form.with_earlier_answers_as_warnings()
     is_at_counter = page.channel is VISIT_CHANNEL
     earlier = (
         await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.has_documents_on_last_page else {}

@@ -94,6 +94,8 @@ class Field:
     formula: Formula | None = None
     row_title: str = ""
     """The title of a cell's row, with which its label begins."""
+    earlier: str = ""
+    """If the question is asked again, the sentence with the earlier answer. The hint begins with it."""
     is_requested: bool = False
     """Whether staff have asked to correct the answer."""
 

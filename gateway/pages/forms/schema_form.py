@@ -225,9 +225,19 @@ class FilledForm:
                 return field
             question, answer = earlier[field.name]
             note = self.translate("draft.asked-again", question=question, answer=answer)
-            return replace(field, hint=f"{note} {field.hint}".strip())
+            return replace(field, hint=f"{note} {field.hint}".strip(), earlier=note)
 
         return self._with_each(with_hint) if earlier else self
+
+    def with_earlier_answers_as_warnings(self) -> FilledForm:
+        """The last page folds hints away. A dropped answer that causes no error would be filed as left out, unseen."""
+
+        def with_warning(field: Field) -> Field:
+            if not field.earlier or field.fault or field.doubt:
+                return field
+            return replace(field, hint=field.hint.removeprefix(field.earlier).strip(), doubt=field.earlier)
+
+        return self._with_each(with_warning)
 
     def with_requested(self, names: Collection[str]) -> FilledForm:
         return self._with_each(lambda field: replace(field, is_requested=True) if field.name in names else field)

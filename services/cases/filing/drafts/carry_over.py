@@ -34,7 +34,8 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
             entries[key] = Entry(value, revision, channel, before=entry.value, source=source)
         elif key in draft.entries:
             entries[key] = entry
-    left = {key: value for key, value in draft.answers.items() if not _is_whole(value, entries.get(key))}
+    carried = {key: entry.value for key, entry in entries.items()}
+    left = {key: value for key, value in draft.answers.items() if not is_whole(value, carried.get(key))}
     return replace(
         draft,
         item_version=version,
@@ -48,7 +49,7 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
     )
 
 
-def _is_whole(given: Any, carried: Entry | None) -> bool:
-    if carried is None or carried.value is None:
+def is_whole(given: Any, carried: Any) -> bool:
+    if carried is None:
         return False
-    return not (isinstance(given, list) and isinstance(carried.value, list) and len(carried.value) < len(given))
+    return not (isinstance(given, list) and isinstance(carried, list) and len(carried) < len(given))

@@ -4,12 +4,13 @@ typed."""
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from itertools import count
 from typing import Any, Final
 
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed
-from onehall.contracts.questions import Question
+from onehall.contracts.questions import Form, Question
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.question_meaning import asks_the_same, carry_answer
@@ -25,7 +26,8 @@ from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.queries import may_renew
 from services.cases.filing.drafts import store as draft_store
-from services.cases.filing.drafts.commands import save_draft
+from services.cases.filing.drafts.carry_over import is_whole
+from services.cases.filing.drafts.commands import require_draft, save_draft
 from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import ENDED
@@ -54,9 +56,15 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
         return {"draft": None, "case": filed.number, "files": []}
     if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
         return {"draft": draft, "case": None, "files": []}
-    found = _answers(tx, offered, result, content, account or {})
+    answered = cases.load_form(tx.session, result.number)
+    before = tx.item(result.item, result.item_version).form
+    found = _answers(tx, offered, before, answered, content, account or {})
     answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
     save_draft(tx, draft, offered.code, answers, 0, sources=sources)
+    if dropped := _find_dropped(before, answered, offered.form, answers):
+        versions = dict.fromkeys(dropped, result.item_version)
+        begun = replace(require_draft(tx, draft), left_over=dropped, left_over_versions=versions)
+        draft_store.update(tx.session, tx.ciphers.drafts, begun)
     return {"draft": draft, "case": None, "files": _files(tx, offered, result, answers)}
 
 
@@ -83,12 +91,15 @@ def _draft_of(tx: Transaction, result: Result) -> tuple[str, Case | None]:
 
 
 def _answers(
-    tx: Transaction, offered: ServiceItem, result: Result, content: Content, account: Mapping[str, Any]
+    tx: Transaction,
+    offered: ServiceItem,
+    before: Form,
+    answered: Mapping[str, Any],
+    content: Content,
+    account: Mapping[str, Any],
 ) -> Answers:
     """Return the earlier answers that today's form still asks for. Newer facts from the account replace them."""
     form: dict[str, Any] = offered.description["form"]
-    answered = cases.load_form(tx.session, result.number)
-    before = tx.item(result.item, result.item_version).form
     found: Answers = {
         name: (value, applicant_facts.CERTIFICATE if name in content.fields else applicant_facts.CASE)
         for name, value in _fitting(answered, offered.form.questions, before.questions).items()
@@ -103,6 +114,22 @@ def _answers(
         found |= fill(offered, own, {}, _OFTEN_CHANGED)
     asked = offered.form.asked({name: value for name, (value, _) in found.items()})
     return {name: (asked[name], source) for name, (_, source) in found.items() if name in asked}
+
+
+def _find_dropped(before: Form, answered: Mapping[str, Any], form: Form, kept: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the earlier answers to the questions that are asked again, by their keys. Facts about the applicant are
+    left out, because for a company they may be those of another handler."""
+    asked = {answer.key: answer for answer in form.walk(kept) if not answer.question.computed}
+    dropped = {}
+    for earlier in before.walk(answered):
+        old = earlier.question
+        is_own_fact = old.schema.get(applicant_facts.MARK) not in (None, applicant_facts.SOMEBODY_ELSE)
+        if earlier.key not in asked or earlier.value in (None, "", []) or old.computed or old.columns or is_own_fact:
+            continue
+        carried = carry_answer(earlier.value, old, asked[earlier.key].question)
+        if not is_whole(earlier.value, carried):
+            dropped[earlier.key] = earlier.value
+    return dropped
 
 
 def _fitting(

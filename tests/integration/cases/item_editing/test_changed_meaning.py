@@ -1,6 +1,7 @@
 """An edit never changes what somebody has said: in the editor, in a file or in an import, alone or in a bundle."""
 
 import random
+import re
 import uuid
 from copy import deepcopy
 from dataclasses import replace
@@ -17,7 +18,8 @@ from services.cases.catalogue.source import bundle_updates, publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.filing.drafts import commands as draft_commands
 from tests.support.cases.city import Replica
-from tests.support.gateway.fakes import make_gateway_client, web_session
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.fakes import make_gateway_client
 from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc, staff_client
 
 EDITOR = Actor("sub-1", "web", roles=("officer", "editor"), department="civil-affairs")
@@ -92,10 +94,11 @@ class City:
         part = next(part for part in bundle["parts"] if part["item"] == code)
         return bundle["form"]["properties"][part["fields"][name]]
 
-    def browser(self):
-        answers = {"identity.get_web_session": web_session(sub=self.applicant.subject), "identity.get_known_facts": {}}
+    def browser(self, channel="web"):
+        session = session_of(channel, sub=self.applicant.subject)
+        answers = {"identity.get_web_session": session, "identity.get_known_facts": {}}
         client = make_gateway_client(ReplicaRpc(self.replica, answers))
-        client.cookies.set("onehall_web", "w-1")
+        client.cookies.set(f"onehall_{channel}", "w-1")
         return client
 
 
@@ -176,6 +179,51 @@ def test_a_page_with_the_old_words_saves_nothing_under_the_new_ones(city):
         posted = first_page | {"idempotency_key": late, "changed": "paid", "_asked": "paid"}
         city.browser().post(url.format(late), data=posted, headers=HEADERS | {"Accept": accept})
         assert city.call("renew_draft", late)["left_over"] == {"paid": 6}
+
+
+def test_a_page_with_the_old_words_leads_to_the_new_form_and_learns_no_revision(city):
+    city.publish(city.rent, home=HOME, paid=MONTHS)
+    draft = city.begin(city.rent, home="local")
+    city.publish(city.rent, home=HOME, paid=YEARS)
+    city.call("renew_draft", draft)
+    old_page = {"item": city.rent, "item_version": "1", "base": "1", "changed": "home", "home": "away"}
+    autosave = city.browser().post(f"/drafts/{draft}", data=old_page, headers=HEADERS | {"Accept": "application/json"})
+    assert (autosave.status_code, "revision" in autosave.json()) == (409, False)
+    assert autosave.json()["page"]["address"] == f"/drafts/{draft}?renewed=1"
+    for path in ("questions/all", "check", "submit"):
+        response = city.browser().post(
+            f"/drafts/{draft}/{path}", data=old_page | {"paid": "6", "_asked": "paid"}, headers=HEADERS
+        )
+        assert response.headers["location"] == f"/drafts/{draft}?renewed=1"
+    assert city.call("get_draft", draft)["draft"]["form"] == {"home": "away"}
+
+
+@pytest.mark.parametrize("channel", ["web", "kiosk"])
+def test_the_last_page_shows_a_dropped_optional_answer_without_a_press(city, channel):
+    city.publish(city.rent, home=HOME, paid=MONTHS | {"optional": True})
+    draft = city.begin(city.rent, home="local", paid=6)
+    city.publish(city.rent, home=HOME, paid=YEARS | {"optional": True})
+    city.call("renew_draft", draft)
+    page = city.browser(channel).get(f"{'/kiosk' if channel == 'kiosk' else ''}/drafts/{draft}/check").text
+    assert "已缴社保时间（月）：6" in re.sub(r"<details.*?</details>", "", page, flags=re.DOTALL)
+
+
+def test_a_renewal_shows_the_answers_that_it_asks_again(city):
+    result = {"name": "证书", "form": "certificate", "electronic": True, "fields": ["home"], "valid_months": 1}
+    source = {"code": city.rent, "name": "租房证", "result": result | {"renewable_days_before_end": 60}} | LIMITS
+
+    def publish(paid, **more):
+        rows = {"title": "家属", "rows": {"name": "称呼", "paid": dict(paid)}}
+        city.publish_file(source | {"asks": {"情况": {"home": HOME, "paid": paid, "people": rows, **more}}})
+
+    publish(MONTHS, gone="原单位")
+    answers = {"home": "local", "paid": 6, "people": [{"id": "x1", "name": "小王", "paid": 3}], "gone": "纺织厂"}
+    number = city.call("submit_case", city.rent, answers)["number"]
+    city.call("act_on_case", number, "accept_and_approve", None, None, None, "*", actor=OFFICER)
+    publish(YEARS)
+    draft = city.call("renew_certificate", f"{number}-1", None)["draft"]
+    assert city.call("get_draft", draft)["draft"]["left_over"] == {"paid": 6, "people-x1-paid": 3}
+    assert "已缴社保时间（月）：6" in city.browser().get(f"/drafts/{draft}/check").text
 
 
 def test_a_client_that_names_its_version_files_under_those_words_except_in_a_bundle(city):
