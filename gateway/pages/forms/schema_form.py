@@ -58,7 +58,11 @@ class FilledForm:
         item, flat = flatten(item, content)
         form, fields = Form.of(item) if stored.groups else stored, {}
         formulas = formulas_of(form, flat)
+        # a posted form has no computed values, but they can be implausible, too
+        computed = {}
         for each in form.walk(flat):
+            if each.question.computed:
+                computed[each.key] = each.value
             needed_if = {name: posted_values([*values]) for name, values in each.question.needed_if.one_of.items()}
             field = build_field(
                 item,
@@ -84,7 +88,7 @@ class FilledForm:
             Section(translate.pick(part.get("title")), tuple(fields[name] for name in part["fields"]))
             for part in item["layout"]
         )
-        return cls(sections, content, translate)._with_warnings(warnings_in(item, flat, translate))
+        return cls(sections, content, translate)._with_warnings(warnings_in(item, flat | computed, translate))
 
     @classmethod
     def posted(cls, item: dict[str, Any], posted: Any, translate: Catalogue, *, is_whole: bool = True) -> FilledForm:

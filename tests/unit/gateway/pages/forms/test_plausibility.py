@@ -8,10 +8,13 @@ from html import unescape
 from typing import Any
 
 import pytest
+from starlette.datastructures import FormData
 
 from gateway.i18n import CATALOGUES
+from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import dial
 from services.cases.catalogue.yaml_loader import shipped
+from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled, submit
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANOTHER, serving
@@ -196,3 +199,9 @@ def test_implausible_postal_address_gets_a_warning() -> None:
 )
 def test_tel_link_dials_the_extension_after_the_number(phone: str, address: str) -> None:
     assert dial(phone) == address
+
+
+def test_a_negative_amount_is_found_in_a_posted_form_that_has_no_computed_values():
+    typed = {"cost": "0.1", "has_refund": True, "refund": "3000"}
+    form = FilledForm.filled(subsidy_item(), typed, CATALOGUES["en"]).with_unseen_warnings(FormData())
+    assert [field.name for field in form.wrong_fields] == ["own"]
