@@ -11,9 +11,11 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway import city
 from gateway.i18n import LANGUAGES
 from gateway.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.pages.bulletins import form
+from gateway.pages.bulletins.item_picker import ItemPicker, read_posted_names, read_saved_names, search_items
 from gateway.pages.bulletins.public import KINDS, PAGE_SIZE
 from gateway.pages.documents.attachments import size
 from gateway.problems import problem_of
@@ -58,7 +60,9 @@ async def _empty_page(page: Page, bulletin: str) -> Response:
     # this RPC also checks the permission: nobody should fill in a form that they may not send
     found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
     empty = form.empty()
-    return _form_page(page, bulletin, 0, MergeResult(empty), found["sites"], checksums=checksums_of(empty))
+    return _form_page(
+        page, bulletin, 0, MergeResult(empty), found["sites"], ItemPicker(), checksums=checksums_of(empty)
+    )
 
 
 @router.get("/{bulletin:uuid}")
@@ -120,8 +124,15 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
     if "save" not in shown["actions"]:
         return RedirectResponse(f"{HERE}/{bulletin}", 303)
     typed = form.typed_of(shown, page.request.app.state.zone)
+    picker = ItemPicker(read_saved_names(page, shown))
     return _form_page(
-        page, str(bulletin), shown["revision"], MergeResult(typed), shown["sites"], checksums=checksums_of(typed)
+        page,
+        str(bulletin),
+        shown["revision"],
+        MergeResult(typed),
+        shown["sites"],
+        picker,
+        checksums=checksums_of(typed),
     )
 
 
@@ -129,22 +140,31 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
 async def save(page: ThisPage, bulletin: UUID) -> Response:
     posted = await page.form()
     typed, revision = form.typed_in(posted), revision_in(posted) or 0
+    # Enter in the search field presses the button that saves
+    if "_search" in posted or text_in(posted, "find"):
+        return await _show_again(page, bulletin, posted)
     fields = form.fields_of(typed, page.request.app.state.zone)
     try:
         await page.call_as_oneself(notify.save_bulletin, str(bulletin), revision, fields)
     except InvalidInput as invalid:
-        errors = form.errors_by_field(invalid.faults, fields, page.translate)
-        found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
-        checksums = text_in(posted, CHECKSUMS_FIELD)
-        return _form_page(
-            page, str(bulletin), revision, MergeResult(typed), found["sites"], errors, checksums=checksums
-        )
+        return await _show_again(page, bulletin, posted, form.errors_by_field(invalid.faults, fields, page.translate))
     except BulletinChanged:
         return await _show_changed(page, bulletin, typed, posted)
     except (BulletinActionNotAllowed, NotFound) as error:
         # a colleague has submitted or deleted the draft
         return _show_unsaved(page, bulletin, typed, error)
     return RedirectResponse(f"{HERE}/{bulletin}", 303)
+
+
+async def _show_again(page: Page, bulletin: UUID, posted: FormData, errors: dict[str, str] | None = None) -> Response:
+    """Show the form as it was posted, with its `errors`, or else with the services that its search finds."""
+    found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
+    names = read_posted_names(posted.multi_items())
+    picker = ItemPicker(names) if errors else await search_items(page, text_in(posted, "find"), names)
+    merged = MergeResult(form.typed_in(posted))
+    revision = revision_in(posted) or 0
+    checksums = text_in(posted, CHECKSUMS_FIELD)
+    return _form_page(page, str(bulletin), revision, merged, found["sites"], picker, errors, checksums=checksums)
 
 
 async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], posted: FormData) -> Response:
@@ -158,7 +178,15 @@ async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], poste
     if merged.changed:
         if "kind" in merged.theirs:
             merged.theirs["kind"] = page.translate.word("bulletin-kind", now["kind"])
-        return _form_page(page, str(bulletin), shown["revision"], merged, shown["sites"], checksums=checksums_of(now))
+        saved_names = read_saved_names(page, shown)
+        if "items" in merged.theirs:
+            merged.theirs["items"] = page.translate("list.separator").join(saved_names.values())
+        if "region" in merged.theirs:
+            merged.theirs["region"] = _name_region(page, now["region"])
+        picker = ItemPicker(read_posted_names(posted.multi_items()) | saved_names)
+        return _form_page(
+            page, str(bulletin), shown["revision"], merged, shown["sites"], picker, checksums=checksums_of(now)
+        )
     fields = form.fields_of(typed, zone)
     await page.call_as_oneself(notify.save_bulletin, str(bulletin), shown["revision"], fields)
     return RedirectResponse(f"{HERE}/{bulletin}", 303)
@@ -206,6 +234,7 @@ def _form_page(
     revision: int,
     merged: MergeResult,
     sites: list[str],
+    picker: ItemPicker,
     errors: dict[str, str] | None = None,
     *,
     checksums: str,
@@ -216,4 +245,18 @@ def _form_page(
     status = 412 if merged.changed else 422 if errors else 200
     labels = {name: form.label_of(name, page.translate) for name in merged.changed}
     values |= {"changed": merged if labels else None, "labels": labels, "marks": checksums}
+    chosen = form.split_codes(merged.typed["items"])
+    items = picker.list_choices(chosen)
+    if page.unsent:
+        # the page is filled in again after it was rendered, so it needs a box for each service that was ticked
+        items = read_posted_names(page.unsent.typed) | items
+    regions = [region["code"] for region in city.current().open_regions]
+    if merged.typed["region"]:
+        regions.append(merged.typed["region"])
+    values |= {"picker": picker, "items": items, "chosen": chosen}
+    values["regions"] = {code: _name_region(page, code) for code in regions}
     return page.render("bulletins/bulletin_form.html", status, kinds=CHOSEN_KINDS, sites=sites, **values)
+
+
+def _name_region(page: Page, code: str) -> str:
+    return page.translate.pick(city.current().region_name(code) or code)

@@ -29,7 +29,15 @@ _BETWEEN_TOPICS = re.compile(r"\s*[\n,，、;；]\s*")
 
 
 def typed_in(posted: FormData) -> dict[str, str]:
-    return {name: text_in(posted, name) for name in FIELDS}
+    typed = {name: text_in(posted, name) for name in FIELDS}
+    # Each ticked service is a value of its own. Pages of earlier releases post all codes in one.
+    ticked = " ".join(value for value in posted.getlist("items") if isinstance(value, str))
+    typed["items"] = ", ".join(split_codes(ticked))
+    return typed
+
+
+def split_codes(text: str) -> list[str]:
+    return [code for code in _BETWEEN_CODES.split(text) if code]
 
 
 def empty() -> dict[str, str]:
@@ -70,7 +78,7 @@ def fields_of(typed: dict[str, str], zone: ZoneInfo) -> dict[str, Any]:
         "kind": typed["kind"],
         "region": typed["region"],
         "texts": texts,
-        "items": [code for code in _BETWEEN_CODES.split(typed["items"]) if code],
+        "items": split_codes(typed["items"]),
         "topics": [topic for topic in _BETWEEN_TOPICS.split(typed["topics"]) if topic],
         "links": [_link(kind, line) for kind in LINKS for line in typed[kind].splitlines() if line.strip()],
         "post_to": [site for site in SITES if typed[f"post-{site}"]],
