@@ -13,6 +13,7 @@ from typing import Final
 VARIABLE: Final = "ONEHALL_DEMO"
 ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
+PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
 
 
 def is_demo(environment: Mapping[str, str] | None = None) -> bool:

@@ -41,7 +41,7 @@ NOT_TYPED = OF_QUESTIONS | {
     *("found", "older", "shown"),
     # buttons
     *("act", "action", "begin", "change", "correct", "day", "decision", "delivery", "despite", "do", "does", "draft"),
-    *("close", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),
+    *("close", "demo", "newer", "outcome", "rate", "remove", "reply", "show", "sure", "use-colour"),
 }
 """The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
 as something that they have typed."""

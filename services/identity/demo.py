@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from chassis.config import demo_mode
 from onehall.contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
 from onehall.contracts.evidence import ANSWER_SCOPE
 from onehall.contracts.id_numbers import with_check_digit
@@ -13,7 +14,7 @@ from services.identity.core.accounts.domain import Account
 from services.identity.core.clients.domain import CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
 from services.identity.core.identifiers.domain import Particulars
 
-PASSWORD = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
+PASSWORD = demo_mode.PASSWORD
 CLIENT_SECRET = "onehall-demo-secret"  # noqa: S105
 """The secret of the demo's clients. Only its hash is stored, as for all clients (`encryption.hash_secret`). The secret
 is easy to guess, but it protects only local platforms."""

@@ -9,8 +9,10 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Query, Request
 from starlette.responses import RedirectResponse, Response
 
+from chassis.config import demo_mode
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
+from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, begin, finish
 from gateway.pages.auth.oauth_endpoints import redirect_to_client
 from gateway.pages.auth.passkeys import has_host_name
@@ -85,6 +87,10 @@ async def show_login(
 async def sign_in(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     posted = await page.form()
     username, password = str(posted.get("username", "")), str(posted.get("password", ""))
+    for account in list_demo_accounts(page, local_path(next)):
+        if posted.get("demo") == account.username:
+            username = account.username
+            password = demo_mode.PASSWORD
     try:
         _require_possible(username, password)
         return await sign_in_with_password(
@@ -162,6 +168,7 @@ def _sign_in_page(
         ],
         upstream_notice=notice,
         has_codes=page.request.app.state.settings.has_sms and _takes_codes(target),
+        demo_accounts=list_demo_accounts(page, target),
         owner=owner,
         add_phone=add_phone,
     )
