@@ -15,8 +15,18 @@ EDIT = f"/department/bulletins/{ID}/edit"
 CARD = {"code": "elderly-card", "name": {"zh-Hans": "老年人优待证"}, "region": "511602"}
 ALLOWANCE = {"code": "allowance", "name": {"zh-Hans": "高龄津贴"}, "region": "511602"}
 SAVED = {
-    **{"id": ID, "revision": 3, "kind": "news", "region": None, "publish_at": None, "actions": ["save"], "sites": []},
-    **{"texts": {}, "items": [CARD], "links": [], "topics": [], "post_to": []},
+    "id": ID,
+    "revision": 3,
+    "kind": "news",
+    "region": None,
+    "publish_at": None,
+    "actions": ["save"],
+    "sites": [],
+    "texts": {},
+    "items": [CARD],
+    "links": [],
+    "topics": [],
+    "post_to": [],
 }
 TYPED = {"revision": "3", "text-en": "From 8 to 5", "items": "allowance", "_name-allowance": "高龄津贴"}
 
