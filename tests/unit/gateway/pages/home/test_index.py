@@ -308,6 +308,17 @@ def test_the_whole_list_begins_with_the_themes_and_a_search_does_not() -> None:
     assert gateway.get("/", params={"theme": "x" * 65}).status_code == 422
 
 
+def test_a_search_for_businesses_begins_with_its_results() -> None:
+    referral = {"code": "household", "name": CARD, "office": None, "how": None, "page": "progress"}
+    facets = {"department": [], "kind": [], "audience": [{"code": "organisation", "count": 1}], "online": 1}
+    found = EMPTY | {"items": [SERVICE | {"department": "police"}], "elsewhere": [referral], "facets": facets}
+    gateway = make_gateway_client(FakeRpc({"cases.list_items": found, "cases.get_guide": GUIDE}))
+    page = gateway.get("/?q=x&audience=organisation&lang=en").text
+    assert page.index("/items/residence-permit") < page.index('id="by-household"')
+    assert 'oh-filters oh-screen">' in page, "the filters are folded"
+    assert "Filter · Organisations" in page
+
+
 def test_a_search_for_businesses_is_shown_in_english_and_finds_chinese_guides() -> None:
     rpc = FakeRpc({"cases.list_items": EMPTY, "cases.get_guide": GUIDE})
     words = translate.word("company-stage-query", "close")
