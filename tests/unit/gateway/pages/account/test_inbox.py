@@ -25,3 +25,18 @@ def test_an_invitation_to_rate_is_a_link_below_the_decision(events: list[str], h
     page = gateway.get("/inbox").text
     assert re.findall(r'id="thread-[^"]+"><a [^>]*href="/cases/OH-1">([^<]+)', page) == [headline]
     assert ('href="/cases/OH-1/rating"' in page) == invites
+
+
+@pytest.mark.parametrize(
+    ("number", "is_new", "previews"), [("OH-1", True, ["Second"]), (None, True, ["First"]), ("OH-1", False, [])]
+)
+def test_a_thread_shows_at_most_a_preview_and_folds_its_text(
+    number: str | None, is_new: bool, previews: list[str]
+) -> None:
+    body = "First\n\nSecond\n\nThird"
+    message = MESSAGE | {"id": "1", "event": "case.accepted", "title": "Title", "number": number, "body": body}
+    thread = {"name": None, "number": number, "message": None, "is_new": is_new, "messages": [message]}
+    _, gateway = signed_in({"notify.open_inbox": {"items": [thread], "next": None, "unread": 0}, "cases.get_named": {}})
+    shown, _, folded = gateway.get("/inbox").text.partition("<article")[2].partition("<details")
+    assert re.findall("First|Second|Third", shown) == previews
+    assert body in folded
