@@ -18,6 +18,8 @@ from gateway.settings import DEFAULT_PHONE, GatewaySettings, text_of
 from onehall.contracts.city import Site, Text
 
 PICTURES: Final = "/site-pictures"
+_DRAWING_VERSION: Final = 2
+"""Browsers keep the pictures for good, so raise this when the same logo is drawn differently."""
 ICP_URL: Final = "https://beian.miit.gov.cn/"
 POLICE_URL: Final = "https://beian.mps.gov.cn/#/query/webSearch?code="
 
@@ -42,8 +44,9 @@ class Branding:
         self.place_name: Text | str = text_of(settings.place_name) or site.get("place_name", "")
         self.phone = settings.phone if "phone" in overrides(settings) else site.get("phone", DEFAULT_PHONE)
         self.phone_hours: Text | str = text_of(settings.phone_hours) or site.get("phone_hours", "")
-        self.pictures_version = _hash([site.get("logo"), site.get("picture"), self.colour])
+        self.pictures_version = _hash([_DRAWING_VERSION, site.get("logo"), site.get("picture"), self.colour])
         self.logo = self._url("logo.png") if "logo" in site else ""
+        self.compact_logo = self._url("compact-logo.png") if self.logo else ""
         self.favicon = self._url("icon-64.png") if self.logo else with_colour("/static/favicon.svg")
         self.saved_picture = self._url("place.jpg") if "picture" in site else ""
         self.home_picture = picture.address if picture else self.saved_picture or with_colour(DEFAULT_PICTURE_URL)

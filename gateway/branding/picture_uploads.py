@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import base64
 from collections.abc import AsyncIterator
+from dataclasses import dataclass
 from io import BytesIO
-from pathlib import Path
 from typing import Any, Final
 
 from gateway.branding import logo_rendering
@@ -19,11 +19,14 @@ from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases
 from onehall.contracts.files import JPEG, PNG
 
-_SHIPPED_ICON: Final = Path(__file__).parents[1] / "static" / "icons" / "app-512.png"
 MAX_UPLOAD_BYTES: Final = 10 * 2**20
 CLEANERS: Final[dict[str, Task]] = {"logo": logo_rendering.clean_logo, "picture": logo_rendering.clean_place_picture}
 """The pictures of the site settings, each with the task that re-encodes an upload."""
 
+_HEADER_LOGOS: Final[dict[str, Task]] = {
+    "logo.png": logo_rendering.header_logo,
+    "compact-logo.png": logo_rendering.compact_logo,
+}
 _ICONS: Final = {
     **{f"icon-{side}.png": (side, False) for side in (64, 180, 192, 512)},
     **{f"maskable-{side}.png": (side, True) for side in (192, 512)},
@@ -52,6 +55,28 @@ async def _as_chunks(content: bytes) -> AsyncIterator[bytes]:
     yield content
 
 
+async def _draw(name: str, logo: bytes, colour: str) -> bytes | None:
+    task = _HEADER_LOGOS.get(name, logo_rendering.logo_icon)
+    return await sandbox_runner.call(task, lambda: BytesIO(logo), colour, *_ICONS.get(name, ()))
+
+
+@dataclass(frozen=True, slots=True)
+class LogoPreview:
+    """The URLs of a logo's pictures, and the main colour for which they are drawn."""
+
+    whole: str
+    compact: str
+    icon: str
+    colour: str
+
+
+async def preview_logo(logo: bytes, colour: str) -> LogoPreview:
+    """Draw a checked logo as the site would, but into data URLs, since nothing is stored yet."""
+    pictures = await asyncio.gather(*(_draw(name, logo, colour) for name in (*_HEADER_LOGOS, "icon-192.png")))
+    whole, compact, icon = (f"data:image/png;base64,{base64.b64encode(png or b'').decode()}" for png in pictures)
+    return LogoPreview(whole, compact, icon, colour)
+
+
 class SitePictures:
     """The files of the present logo, picture and colour. Each is made when it is first requested, and kept."""
 
@@ -63,7 +88,7 @@ class SitePictures:
 
     async def get(self, name: str, branding: Branding) -> bytes | None:
         """Return the file with this name, or `None` if the site has none."""
-        if name not in ("logo.png", "place.jpg", *_ICONS):
+        if name not in ("place.jpg", *_HEADER_LOGOS, *_ICONS):
             return None
         key = (name, branding.pictures_version)
         if key not in self._made:
@@ -78,13 +103,11 @@ class SitePictures:
         if name == "place.jpg":
             return await self._stored(site["picture"]) if "picture" in site else None
         if "logo" in site:
-            logo = await self._stored(site["logo"])
-            task: Task = logo_rendering.logo_icon if name in _ICONS else logo_rendering.header_logo
-            return await sandbox_runner.call(task, lambda: BytesIO(logo), colour, *_ICONS.get(name, ()))
+            return await _draw(name, await self._stored(site["logo"]), colour)
         if name not in _ICONS:
             return None
         return await sandbox_runner.call(
-            logo_rendering.default_icon, lambda: _SHIPPED_ICON.open("rb"), colour, _ICONS[name][0]
+            logo_rendering.default_icon, lambda: logo_rendering.SHIPPED_ICON.open("rb"), colour, _ICONS[name][0]
         )
 
     async def _stored(self, digest: str) -> bytes:

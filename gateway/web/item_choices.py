@@ -21,8 +21,8 @@ class ItemChoices:
     has_more: bool
 
 
-async def item_choices(page: Page, search: ItemSearch, chosen: str) -> ItemChoices:
-    """Return the items that match `search` and the page's parameter `find`, and always the `chosen` one."""
+async def item_choices(page: Page, search: ItemSearch, *chosen: str) -> ItemChoices:
+    """Return the items that match `search` and the page's parameter `find`, and always the `chosen` ones."""
     q, pick = page.request.query_params.get("find", search.q or "").strip()[:_MAX_QUERY_LENGTH], page.translate.pick
     found = await page.items.search(replace(search, q=q or None, limit=MAX_OPTIONS))
     labels = {item["code"]: pick(item["name"]) for item in found["items"]}
@@ -30,6 +30,6 @@ async def item_choices(page: Page, search: ItemSearch, chosen: str) -> ItemChoic
     for item in found["items"]:
         if counts[labels[item["code"]]] > 1:
             labels[item["code"]] += f" · {pick(city.current().region_name(item['region']) or item['region'])}"
-    if chosen and chosen not in labels:
-        labels = {code: pick(name) for code, name in (await page.items.names([chosen])).items()} | labels
+    if missing := [code for code in chosen if code and code not in labels]:
+        labels = {code: pick(name) for code, name in (await page.items.names(missing)).items()} | labels
     return ItemChoices(labels, q, bool(found.get("next")))

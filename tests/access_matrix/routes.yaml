@@ -515,6 +515,8 @@ open:
   - GET /account/security/address/{way}/code
   - GET /operator/city/halls/{code}/lines
   - POST /operator/city/halls/{code}/lines
+  - GET /operator/city/halls/{code}/lines/{letter}
+  - POST /operator/city/halls/{code}/lines/{letter}
   - GET /operator/city/{kind}
   - GET /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}

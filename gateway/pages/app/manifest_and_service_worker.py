@@ -80,7 +80,7 @@ def _worker(branding: Branding) -> str:
     scripts = sorted(each for each in (STATIC / "app").glob("*.js") if each != WORKER)
     names = (*_SCRIPTS, *(script.relative_to(STATIC).as_posix() for script in scripts))
     # a file that has changed has another URL
-    pictures = filter(None, (branding.favicon, branding.logo))
+    pictures = filter(None, (branding.favicon, branding.logo, branding.compact_logo))
     files = [style("onehall"), style("certificates"), built("icons.svg"), *pictures, *map(static_url, names)]
     # the cached pages show the site settings
     version = hashlib.sha256("".join((*files, branding.version)).encode()).hexdigest()[:12]

@@ -13,9 +13,11 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import site_colour
 from gateway import city
 from gateway.branding import picture_uploads
-from gateway.branding.current import overrides
+from gateway.branding.current import branding_of, overrides
+from gateway.branding.picture_uploads import LogoPreview
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.virus_scanner import ScannerUnavailable
@@ -42,6 +44,11 @@ class Draft:
     pictures: dict[str, str] = field(default_factory=dict)
     faults: dict[str, str] = field(default_factory=dict)
     nearest_colour: str = ""
+    logo_preview: LogoPreview | None = None
+
+    @property
+    def is_preview(self) -> bool:
+        return self.posted.get("do") == "preview"
 
     @property
     def removed(self) -> list[str]:
@@ -64,7 +71,9 @@ async def save_site(page: ThisPage) -> Response:
     if revision_in(posted) != source["revision"]:
         draft.fields = merge(typed, site_form.fields_of(source["site"]), posted)
     if draft.fields.theirs or draft.faults:
-        return _render(page, source, draft, 412 if draft.fields.theirs else 422)
+        return await _show_draft(page, source, draft, 412 if draft.fields.theirs else 422)
+    if draft.is_preview:
+        return await _show_draft(page, source, draft, 200)
     try:
         await _save(page, source, draft)
     except InvalidInput as invalid:
@@ -72,11 +81,11 @@ async def save_site(page: ThisPage) -> Response:
         draft.nearest_colour = next(
             (each["value"]["nearest"] for each in invalid.faults if each["rule"] == "contrast"), ""
         )
-        return _render(page, source, draft, 422)
+        return await _show_draft(page, source, draft, 422)
     except TextChanged:
         source = await page.call_as_oneself(cases.get_city_source)
         draft.fields = merge(typed, site_form.fields_of(source["site"]), posted)
-        return _render(page, source, draft, 412)
+        return await _show_draft(page, source, draft, 412)
     await city.refresh(page.rpc)
     return RedirectResponse(f"{HERE}?done=1", 303)
 
@@ -137,6 +146,24 @@ async def _save(page: Page, source: CitySource, draft: Draft) -> None:
     await page.call_as_oneself(cases.save_site, site, source["revision"], contents)
 
 
+async def _show_draft(page: Page, source: CitySource, draft: Draft, status: int) -> Response:
+    logo = draft.pictures.get("logo")
+    if logo is None and draft.is_preview and "logo" in source["site"] and "logo" not in draft.removed:
+        # the colour may be new
+        logo = await page.rpc.call(cases.get_city_picture, source["site"]["logo"])
+    if logo is not None:
+        colour = site_colour.parse(draft.fields.typed["colour"]) or site_colour.DEFAULT
+        draft.logo_preview = await picture_uploads.preview_logo(base64.b64decode(logo), colour)
+    return _render(page, source, draft, status)
+
+
+def _saved_logo(page: Page, draft: Draft) -> LogoPreview | None:
+    branding = branding_of(page.request)
+    if not branding.logo or "logo" in draft.removed:
+        return None
+    return LogoPreview(branding.logo, branding.compact_logo, branding.app_icon(192), branding.colour)
+
+
 def _render(page: Page, source: CitySource, draft: Draft | None = None, status: int = 200) -> Response:
     now = site_form.fields_of(source["site"])
     draft = draft or Draft(FormData(), MergeResult(now))
@@ -149,6 +176,10 @@ def _render(page: Page, source: CitySource, draft: Draft | None = None, status: 
         is_from_file=source["source"] == "file",
         saved=source["site"],
         draft=draft,
+        logo_preview=draft.logo_preview or _saved_logo(page, draft),
+        is_preview=draft.is_preview and status == 200,
+        # the checklist asks for the privacy notice, so its link opens that section
+        is_from_checklist="checklist" in page.request.query_params,
         is_conflict=status == 412,
         label_of=partial(site_form.label_of, translate=page.translate),
         # after a merge, the fields have everything that was saved until now

@@ -11,9 +11,11 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import opening_hours
 from gateway import city
+from gateway.catalogue_cache import ItemSearch
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
 from gateway.web.edit_conflicts import revision_in
+from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, TextChanged
@@ -53,7 +55,58 @@ async def save_line(page: ThisPage, code: str) -> Response:
     if faults:
         return _render(editor, hall, 422, posted, " ".join(faults.values()))
     await city.refresh(page.rpc)
+    if action == "services":
+        return RedirectResponse(f"{editor.url_of(code)}/lines/{_line_in(posted)['letter']}", 303)
     return RedirectResponse(f"{editor.url_of(code)}/lines?saved", 303)
+
+
+@router.get("/{letter}")
+async def show_line_services(page: ThisPage, code: str, letter: str) -> Response:
+    editor, hall = await _load(page, code)
+    line = _require_line(hall, letter)
+    return await _render_services(editor, hall, line, line.get("items", []))
+
+
+@router.post("/{letter}")
+async def save_line_services(page: ThisPage, code: str, letter: str) -> Response:
+    posted = await page.form()
+    editor, hall = await _load(page, code)
+    line = _require_line(hall, letter)
+    chosen = list(map(str, posted.getlist("items")))
+    lines = [other | {"items": chosen} if other is line else other for other in hall["lines"]]
+    try:
+        faults = await editor.change(hall | {"lines": lines}, revision=revision_in(posted))
+    except TextChanged:
+        return await _render_services(editor, hall, line, chosen, 412, page.translate("lines.changed"))
+    if faults:
+        return await _render_services(editor, hall, line, chosen, 422, " ".join(faults.values()))
+    await city.refresh(page.rpc)
+    return RedirectResponse(f"{editor.url_of(code)}/lines?saved", 303)
+
+
+def _require_line(hall: Entry, letter: str) -> Entry:
+    lines: dict[str, Entry] = {line["letter"]: line for line in hall.get("lines", ())}
+    if letter not in lines:
+        raise NotFound("entry", letter)
+    return lines[letter]
+
+
+async def _render_services(
+    editor: Editor, hall: Entry, line: Entry, chosen: list[str], status: int = 200, fault: str = ""
+) -> Response:
+    choices = await item_choices(editor.page, ItemSearch(), *chosen)
+    # a code that the catalogue does not know stays until somebody unticks it
+    options = {code: code for code in chosen} | choices.labels
+    return editor.render(
+        "city/line_services.html",
+        status,
+        hall=hall,
+        line=line,
+        choices=choices,
+        options=options,
+        chosen=chosen,
+        fault=fault,
+    )
 
 
 async def _load(page: Page, code: str) -> tuple[Editor, Entry]:

@@ -7,7 +7,7 @@ also sees what only a file can write.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
@@ -24,6 +24,10 @@ _OF_CONDITION: Final = ("x-show-if", "x-show-within", "only_if", "only_within", 
 """The keys that an outline leaves out, because they are derived or it words them otherwise."""
 _MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-document", "electronic", "next")
 """These keys are named when they change, but would bury the rest of a new entry."""
+_SUMMARY: Final = ("name", "kind", "fee", "promised_days", "statutory_days", "audience", "region")
+"""What a reviewer sees first of a new service."""
+_SECTIONS: Final = {"form": "questions", "documents": "documents", "steps": "procedure", "result": "procedure"}
+"""The section of a new service's review for a key of the outline. All others are in "service"."""
 _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
@@ -47,6 +51,7 @@ class Change:
     before: str
     after: str
     is_translation: bool = False
+    section: str = "service"
 
 
 class _Entries(dict[str, Any]):
@@ -64,7 +69,19 @@ def list_changes(before: Description, after: Description, names: Description, tr
             for name, column in question.columns.items():
                 known = {name: column.title, f"{question.name}.{name}": column.title} | known
     words = _Words(translate, known)
-    return list(words.compare(words.outline(before), words.outline(after), (), ""))
+    old = words.outline(before)
+    new = words.outline(after)
+    changes: list[Change] = []
+    for key in _in_order(old | new):
+        found = words.compare({key: old.get(key)}, {key: new.get(key)}, (), "")
+        changes.extend(replace(change, section=_find_section(key)) for change in found)
+    return changes
+
+
+def _find_section(key: str) -> str:
+    if key in _SUMMARY:
+        return "summary"
+    return _SECTIONS.get(key, "service")
 
 
 def list_new_data(before: Description, after: Description) -> list[tuple[Mapping[str, str], bool]]:

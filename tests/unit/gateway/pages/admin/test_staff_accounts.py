@@ -54,6 +54,13 @@ def test_every_page_renders_in_every_language_and_escapes_html(role, address, la
     assert "<script>I know" not in response.text
 
 
+def test_a_member_of_staff_is_one_row_of_a_table():
+    _, gateway = at("operator")
+    page = gateway.get("/operator/staff", headers=PAGE).text
+    row = next(row for row in page.split("<tr>") if f'href="/operator/staff/{ID}"' in row)
+    assert re.findall(r"<td[^>]*>([^<]*)", row)[0] == MEMBER["username"]
+
+
 def options(gateway, address):
     return dict(re.findall(r'<option value="([^"]+)"[^>]*>([^<]*)', gateway.get(address, headers=PAGE).text))
 

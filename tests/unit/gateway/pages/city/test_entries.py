@@ -11,7 +11,7 @@ import httpx2
 import pytest
 
 from onehall.contracts.city import KINDS, empty_directory
-from onehall.contracts.errors import NotPermitted
+from onehall.contracts.errors import NotPermitted, TextChanged
 from services.cases.city import directory_diff, directory_validation
 from tests.support.gateway.fakes import BASE
 from tests.support.gateway.sessions import signed_in
@@ -44,7 +44,8 @@ class Operator:
         return {"revision": self.revision, "source": self.source, "directory": deepcopy(self.directory), "site": {}}
 
     def _change(self, change: Any, revision: int, in_use: Any, dry_run: bool) -> dict[str, Any]:
-        assert revision == self.revision
+        if revision != self.revision:
+            raise TextChanged(self.revision)
         put, errors = directory_validation.cleaned(change["put"], self.directory)
         after = directory_diff.applied(self.directory, put, change["delete"])
         errors += directory_validation.errors_between(
@@ -229,3 +230,25 @@ def test_a_line_is_checked_added_kept_by_the_halls_form_and_deleted() -> None:
     assert f'data-typed="/operator/city/{path}/A"' in operator.get(path)
     operator.post(path, {"revision": "3", "edited": "A", "action": "delete"})
     assert "lines" not in operator.last("halls")
+
+
+def test_the_services_of_a_line_are_chosen_by_name_and_stay_when_the_line_is_saved() -> None:
+    operator, path = Operator(), "halls/east/lines"
+    dogs = {"code": "dog-licence", "name": {"zh-Hans": "养犬登记"}, "region": "330102"}
+    operator.rpc.answers["cases.list_items"] = {"items": [dogs]}
+    typed = {
+        "revision": "1",
+        "edited": "",
+        "letter": "a",
+        "zh-Hans": "民政",
+        "minutes": "10",
+        "places": "3",
+        "bookable": "2",
+    }
+    assert operator.post(path, typed | {"action": "services"}).headers["location"] == f"/operator/city/{path}/A"
+    assert re.search(r'type="checkbox" value="dog-licence">\s*<label[^>]*>养犬登记', operator.get(f"{path}/A"))
+    assert operator.post(f"{path}/A", {"revision": "1", "items": "dog-licence"}).status_code == 412
+    assert operator.post(f"{path}/A", {"revision": "2", "items": "dog-licence"}).status_code == 303
+    assert operator.last("halls")["lines"][0]["items"] == ["dog-licence"]
+    assert '<input type="hidden" name="items" value="dog-licence">' in operator.get(path)
+    assert operator.post(f"{path}/B", {"revision": "3"}).status_code == 404

@@ -44,7 +44,7 @@ def open_steps(html):
         ("directory", {"directory": {"departments": []}}, "Download the workbook"),
         ("staff", {"staff": {"officers": {}}}, "There is no officer"),
         ("email", {"staff": {"email_confirmed_at": None}}, "Send a test email"),
-        ("services", {"catalogue": {"online": {}}}, "onehall catalogue copy"),
+        ("services", {"catalogue": {"online": {}}}, "press “New service”"),
         ("services", {"catalogue": {"of_demo": ["elderly-card"]}}, "onehall catalogue withdraw --demo"),
         ("identity", {"catalogue": {"verified_identity": None}}, "Save the choice"),
         ("identity", {"catalogue": {"verified_identity": None, "can_choose_identity": False}}, "upgrade finish"),

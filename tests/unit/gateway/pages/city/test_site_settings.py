@@ -12,7 +12,7 @@ from typing import Any
 
 import pyotp
 import pytest
-from PIL import Image, ImageDraw
+from PIL import Image, ImageColor, ImageDraw
 from pypdf import PdfReader
 
 from chassis.domain import site_colour
@@ -156,15 +156,80 @@ def test_a_logo_survives_a_mistake_becomes_the_icons_and_can_be_removed() -> Non
     assert (operator.site, gateway.get("/site-pictures/logo.png").status_code) == ({}, 404)
 
 
-def test_icons_show_the_emblem_of_a_wide_logo_and_a_white_logo_gets_a_background() -> None:
-    def drawn(task: Any, source: bytes, *arguments: Any) -> Image.Image:
-        clean = logo_rendering.clean_logo(io.BytesIO(source))
-        return Image.open(io.BytesIO(task(io.BytesIO(clean), "#000080", *arguments))).convert("RGBA")
+def drawn(task: Any, source: bytes, *arguments: Any) -> Image.Image:
+    clean = logo_rendering.clean_logo(io.BytesIO(source))
+    return Image.open(io.BytesIO(task(io.BytesIO(clean), "#000080", *arguments))).convert("RGBA")
 
-    icon = drawn(logo_rendering.logo_icon, logo(), 100, True)
-    assert (icon.getpixel((50, 30)), icon.getpixel((15, 50))) == ((200, 22, 29, 255), (255, 255, 255, 255))
-    assert drawn(logo_rendering.header_logo, logo()).getpixel((0, 0)) == (0, 0, 0, 0)
-    assert drawn(logo_rendering.header_logo, logo("white")).getpixel((0, 0)) == (0, 0, 128, 255)
+
+def redrawn(source: bytes, background: str | None = None, is_turned: bool = False) -> bytes:
+    picture = Image.open(io.BytesIO(source))
+    if background:
+        picture = Image.alpha_composite(Image.new("RGBA", picture.size, background), picture).convert("RGB")
+    if is_turned:
+        picture = picture.transpose(Image.Transpose.TRANSPOSE)
+    file = io.BytesIO()
+    picture.save(file, "PNG")
+    return file.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("source", "ink", "background", "is_wide"),
+    [
+        (logo(width=1200), RED, "white", True),
+        (logo(width=120), RED, "white", False),
+        (redrawn(logo(), is_turned=True), RED, "white", False),
+        (logo("black"), "black", "white", True),
+        (logo("white"), "white", "#000080", True),
+        (logo("gold"), "gold", "#000080", True),
+        (redrawn(logo("white"), RED), "white", RED, True),
+    ],
+    ids=["wide", "square", "tall", "dark", "white", "gold", "banner"],
+)
+def test_an_emblem_fills_small_places_on_a_background_that_suits_it(
+    source: bytes, ink: str, background: str, is_wide: bool
+) -> None:
+    colours = (ImageColor.getcolor(ink, "RGBA"), ImageColor.getcolor(background, "RGBA"))
+    compact = drawn(logo_rendering.compact_logo, source)
+    assert compact.size == (120, 120)
+    assert (compact.getpixel((60, 20)), compact.getpixel((0, 0))) == colours
+    icon = drawn(logo_rendering.logo_icon, source, 100, True)
+    assert (icon.getpixel((50, 30)), icon.getpixel((15, 50))) == colours
+    whole = drawn(logo_rendering.header_logo, source)
+    assert (whole.height, whole.width > 240, whole.getpixel((0, 0))) == (120, is_wide, colours[1])
+
+
+def test_a_logo_of_words_alone_stays_whole_and_leaves_the_icon_to_the_hall() -> None:
+    picture = Image.new("RGBA", (960, 100))
+    for left in range(0, 960, 120):
+        ImageDraw.Draw(picture).rectangle((left, 0, left + 99, 99), "black")
+    file = io.BytesIO()
+    picture.save(file, "PNG")
+    assert drawn(logo_rendering.compact_logo, file.getvalue()).width > 900
+    assert drawn(logo_rendering.logo_icon, file.getvalue(), 64, False).getpixel((2, 32))[:2] < (20, 20)
+
+
+@pytest.mark.slow
+def test_a_preview_shows_the_logo_in_its_places_and_saves_nothing() -> None:
+    operator = Operator()
+    assert operator.send({"do": "preview", "colour": RED}, logo=logo()) == 200
+    places = re.findall(r'oh-logo-place--(\w+)">.*?src="data:image/png;base64,([^"]+)"', operator.page, re.DOTALL)
+    widths = {name: Image.open(io.BytesIO(base64.b64decode(png))).width for name, png in places}
+    assert widths == {"laptop": 390, "kiosk": 390, "phone": 120, "staff": 120, "icons": 192}
+    assert (operator.site, f'height="100%" fill="{RED}"' in operator.page) == ({}, True)
+    assert operator.send({}) == 303
+    assert set(operator.site) == {"logo", "colour"}
+
+
+def test_an_error_opens_its_section_and_the_checklist_that_of_the_privacy_notice() -> None:
+    def list_open_sections() -> list[str]:
+        return re.findall(r' open>\s*<summary[^\n]*\s*<div[^>]*>\s*<div[^>]* id="site-(\w+)"', operator.page)
+
+    operator = Operator()
+    assert list_open_sections() == ["name", "look"]
+    operator.page = operator.gateway.get(f"{HERE}?checklist").text
+    assert list_open_sections() == ["name", "look", "privacy"]
+    assert operator.send({"link1-zh-Hans": "找错", "link1_url": "nowhere"}) == 422
+    assert list_open_sections() == ["name", "look", "footer"]
 
 
 def test_pages_show_the_settings_as_text_and_not_the_default_name() -> None:

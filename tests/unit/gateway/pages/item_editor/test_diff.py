@@ -36,6 +36,12 @@ def test_one_change_is_one_line(changes, expected):
     assert [(each.label, each.before, each.after) for each in lines] == [expected]
 
 
+def test_a_new_service_has_a_summary_and_four_sections():
+    sections = {change.label: change.section for change in list_changes({}, item(), {}, CATALOGUES["zh-Hans"])}
+    assert [sections[label] for label in ("名称", "表单", "材料")] == ["summary", "questions", "documents"]
+    assert set(sections.values()) == {"summary", "service", "questions", "documents", "procedure"}
+
+
 def test_every_shipped_item_can_be_worded_and_does_not_differ_from_itself():
     for each in yaml_loader.read_shipped():
         assert list_changes({}, each, {}, CATALOGUES["en"])[0].after == each["name"]["zh-Hans"]
