@@ -45,7 +45,7 @@ class Operator:
 
     def _change(self, change: Any, revision: int, in_use: Any, dry_run: bool) -> dict[str, Any]:
         if revision != self.revision:
-            raise TextChanged(self.revision)
+            raise TextChanged("city", "directory", self.revision)
         put, errors = directory_validation.cleaned(change["put"], self.directory)
         after = directory_diff.applied(self.directory, put, change["delete"])
         errors += directory_validation.errors_between(
