@@ -18,6 +18,9 @@ SECONDS_PER_TEST = {"integration": 0.28, "chaos": 30.0, "e2e": 2.8}
 """The folders whose tests share servers, in the order in which they are divided, and what an average test takes there.
 Only the ratios matter. `.ci/run` prints the times."""
 
+SECONDS_PER_TEST_OF_FILE = {"tests/e2e/test_journeys.py": 4.0}
+"""Files whose tests take longer than the average of their folder. The journeys start a platform of their own."""
+
 WHOLE_FOLDER_THRESHOLD = 0.85
 
 CHAOS = "tests/chaos"
@@ -36,7 +39,11 @@ def divide(counts: Mapping[str, int], workers: int) -> list[list[str]]:
     because starting the folder's servers a second time costs more than a few files take.
     """
     folders = [
-        {file: counts[file] * seconds for file in sorted(counts) if Path(file).parts[1:2] == (folder,)}
+        {
+            file: counts[file] * SECONDS_PER_TEST_OF_FILE.get(file, seconds)
+            for file in sorted(counts)
+            if Path(file).parts[1:2] == (folder,)
+        }
         for folder, seconds in SECONDS_PER_TEST.items()
     ]
     share, before = sum(sum(costs.values()) for costs in folders) / workers, 0.0

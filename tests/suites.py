@@ -19,6 +19,7 @@ LONG_TIMEOUT = 1_800
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="run only the quick tests, as `make test` does")
     parser.addoption("--not-quick", action="store_true", help="leave out the quick tests")
+    parser.addoption("--journey", action="append", metavar="ID", help="run this journey instead of the usual ones")
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

@@ -19,6 +19,11 @@ def test_workers_get_consecutive_files_of_about_the_same_cost():
     ]
 
 
+def test_a_file_with_its_own_weight_counts_for_more():
+    counts = {"tests/e2e/test_journeys.py": 40, **{f"tests/e2e/test_z{number}.py": 10 for number in range(6)}}
+    assert divide(counts, 2)[0] == ["tests/e2e/test_journeys.py"]
+
+
 def test_no_worker_starts_a_platform_for_a_few_files():
     browser_files = [f"tests/e2e/test_{number:02}.py" for number in range(20)]
     counts = {"tests/integration/test_a.py": 1_600, **dict.fromkeys(browser_files, 10)}

@@ -1,0 +1,180 @@
+"""The values of the dimension `service`: the ways in which a city comes by a service, and what people answer in it."""
+
+from __future__ import annotations
+
+import secrets
+from dataclasses import dataclass
+from typing import Any
+
+import yaml
+
+from tests.journeys.browser import Api
+from tests.journeys.city import DEPARTMENT, PARTNER, REGION, City
+from tests.journeys.model import Agent, Company, Journey
+from tests.journeys.value import Value
+from tests.support.servers.processes import wait_until
+
+ID_CARD = "card"
+"""The code of the document with the filer's own ID card."""
+INSPECTION = "inspect"
+INSPECTED_PREMISES, OTHER_PREMISES = "梧桐巷5号", "建设路99号"
+
+
+@dataclass(frozen=True)
+class Item:
+    """A published service. `parts` are the codes of a bundle's parts."""
+
+    code: str
+    name: str
+    documents: tuple[str, ...]
+    parts: tuple[str, ...] = ()
+
+
+class Service(Value):
+    documents: tuple[str, ...] = ()
+    """Those that the answers call for, if these are not all."""
+    asks_for_company = names_the_person = True
+    asks_for_address = has_inspection = is_bundle = is_renewable = False
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        """Publish the first or the second edition."""
+        raise NotImplementedError
+
+    def own_answers(self, company: Company) -> dict[str, Any]:
+        return {}
+
+    def publish(self, city: City) -> Item:
+        """Publish a new copy, which the partner may file, too."""
+        code = f"{self.name}-{secrets.token_hex(3)}"
+        self.write(city, code, 1)
+        item = wait_until(f"{code} is open", lambda: _read_if_open(city.staff_api, code))
+        if not self.is_bundle:
+            names = [f"--name={language}=云川银行" for language in ("zh-Hans", "zh-Hant", "en")]
+            city.run("partner", "agree", PARTNER, "--reference", code, "--until", "2999-12-31", "--item", code, *names)
+        documents = self.documents or tuple(document["code"] for document in item["documents"])
+        parts = tuple(part["item"] for part in item.get("parts") or ())
+        return Item(code, item["name"]["zh-Hans"], documents, parts)
+
+    def republish(self, city: City, item: Item) -> None:
+        version = city.staff_api.read(f"/items/{item.code}")["version"]
+        self.write(city, item.code, 2)
+        wait_until("the edition is public", lambda: city.staff_api.read(f"/items/{item.code}")["version"] > version)
+
+    def answers(self, journey: Journey, agent: Agent) -> dict[str, Any]:
+        """Return what is typed wherever the platform has filled in nothing."""
+        person = agent.person if agent.company else agent.principal
+        company = journey.company or (journey.stated and journey.stated.company)
+        answers = {"full_name": person.name, "id_number": person.id_number, "telephone": person.phone}
+        answers["post_to"] = journey.company.address if journey.company else person.street
+        if company:
+            answers |= {"company_name": company.name, "credit_code": company.code}
+        return answers | self.own_answers(company or Company.new())
+
+
+def _read_if_open(api: Api, code: str) -> dict[str, Any] | None:
+    response = api.get(f"/items/{code}")
+    return response.json() if response.is_success and response.json()["online"] else None
+
+
+def _publish_sources(city: City, *sources: dict[str, Any]) -> None:
+    files = []
+    for source in sources:
+        file = city.folder / f"{source['code']}.yaml"
+        file.write_text(yaml.safe_dump(source, allow_unicode=True, sort_keys=False), encoding="utf-8")
+        files.append(str(file))
+    city.run("catalogue", "publish", *files)
+
+
+def _source(code: str, name: str, **keys: Any) -> dict[str, Any]:
+    return {"code": code, "name": name, "summary": f"{name}。", "department": DEPARTMENT, "region": REGION, **keys}
+
+
+def _permit(code: str, name: str, edition: int, questions: dict[str, Any], **keys: Any) -> dict[str, Any]:
+    """The second edition has a further required question."""
+    if edition > 1:
+        questions = questions | {"material": "使用的材料"}
+    terms = {"promised_days": 5, "statutory_days": 10, "fee": 0, "legal_basis": "《云川市市容条例》"}
+    applicant = {"audience": "any", "applicant": ["company_name", "credit_code"]}
+    return _source(code, name, **terms, **applicant, asks={"申请内容": questions}, **keys)
+
+
+def _sign_permit(code: str, edition: int) -> dict[str, Any]:
+    questions = {"premises": "招牌所在地址", "post_to": {"title": "邮寄地址", "known": "postal-address"}}
+    inspection = {"name": "现场核查", "code": INSPECTION, "asks": {"passed": {"title": "是否合格", "kind": "yes-no"}}}
+    # It may be renewed for longer than it is valid, and so at once.
+    validity = {"valid_months": 1, "renewable_days_before_end": 60}
+    result = {"name": "招牌许可证", "form": "certificate", "electronic": True, **validity}
+    documents = {ID_CARD: {"name": "身份证", "proofs": ["resident-identity-card"]}}
+    return _permit(
+        code, "户外招牌设置许可", edition, questions, documents=documents, steps=[inspection, "审批"], result=result
+    )
+
+
+class Written(Service):
+    """A source that an editor has written, with an ID card, a postal address, an inspection and a certificate."""
+
+    name = "written"
+    asks_for_address = has_inspection = is_renewable = True
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        _publish_sources(city, _sign_permit(code, edition))
+
+    def own_answers(self, company: Company) -> dict[str, Any]:
+        return {"premises": INSPECTED_PREMISES, "material": "木材"}
+
+
+class Imported(Service):
+    """A guide for persons and companies that nobody has edited. Like most guides, it asks nothing about a company."""
+
+    name = "imported"
+    asks_for_company = False
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
+        limits = f"20个工作日,{6 - edition}个工作日"
+        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{REGION},自然人、企业法人,{limits},锅炉合格证"
+        file = city.folder / f"{code}.csv"
+        file.write_text(f"{header}\n{guide}\n", encoding="utf-8")
+        city.run("catalogue", "import", str(file))
+        city.run("catalogue", "open", code)
+
+
+class Template(Service):
+    """A copy of the shipped template with which a company's registration is changed."""
+
+    name = "template"
+    documents = ("resolution",)
+    names_the_person = False
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        if edition == 1:
+            city.run(
+                "catalogue", "copy", "limited-company", "--department", DEPARTMENT, "--region", REGION, "--code", code
+            )
+        else:
+            _publish_sources(city, yaml.safe_load(city.run("catalogue", "export", code)) | {"promised_days": 1})
+
+    def own_answers(self, company: Company) -> dict[str, Any]:
+        registered = {"company": company.name, "credit_code": company.code, "representative": "王建国"}
+        seat = {"county": "浙江省杭州市上城区", "street": "幸福路5号", "scope": "食品销售"}
+        changes = [{"matter": "经营范围", "before": "餐饮服务", "after": "食品销售"}]
+        return {"situation": "change", **registered, **seat, "changes": changes}
+
+
+class Bundle(Service):
+    """Two permits with one form. The second part waits until the first is approved."""
+
+    name = "bundle"
+    asks_for_address = has_inspection = is_bundle = True
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        sign = _sign_permit(f"{code}-sign", 1)
+        drain = _permit(f"{code}-drain", "排水许可", edition, {"outlet": "排水口位置"})
+        parts = [{"item": sign["code"]}, {"item": drain["code"], "needs": [sign["code"]]}]
+        _publish_sources(city, sign, drain, _source(code, "开店一件事", audience="any", parts=parts))
+
+    def own_answers(self, company: Company) -> dict[str, Any]:
+        return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
+
+
+SERVICES = (Written(), Imported(), Template(), Bundle())

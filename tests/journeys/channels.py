@@ -1,0 +1,341 @@
+"""The values of the dimension `channel`: how the applicant's side files and responds."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING, Any
+
+from chassis.domain.working_days import day_of
+from tests.journeys.browser import Api, Browser, DeadEnd, Page, Upload
+from tests.journeys.catalogue import ID_CARD
+from tests.journeys.city import HALL
+from tests.journeys.model import Agent, Journey
+from tests.journeys.value import Value
+from tests.support.factories.sample_files import picture
+
+if TYPE_CHECKING:
+    from tests.journeys.dimensions import Combination
+
+_JPEG = picture("JPEG", (300, 400))
+_MAX_PAGES = 30
+_FILED = re.compile(r"/(?:cases|joint|sent)/([^/]+)")
+_APPLICATION = re.compile(r"/(?:apply(?:/[^/]+)?|drafts/[^/]+/(?:questions/[^/]+|form|documents|check|submit))$")
+ANSWER = "门牌号是8号。"
+
+
+def _scan(agent: Agent, document: str) -> Upload:
+    return (agent.person.scan if document == ID_CARD else "document.jpg"), _JPEG
+
+
+class Channel(Value):
+    recorded_as: str
+    """What the history of a case calls this channel."""
+
+    def file(self, journey: Journey, agent: Agent) -> str:
+        """Return the number of the new case or bundle."""
+        raise NotImplementedError
+
+    def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
+        raise NotImplementedError
+
+    def answer(self, journey: Journey, agent: Agent) -> None:
+        raise NotImplementedError
+
+    def withdraw(self, journey: Journey, agent: Agent) -> None:
+        raise NotImplementedError
+
+    def renew(self, journey: Journey, agent: Agent) -> str:
+        """Without a page for certificates, people apply again."""
+        return self.file(journey, agent)
+
+    def pages(self, agent: Agent) -> Pages:
+        """Return where this agent reads and does what the channel does not offer."""
+        return WEB if agent.person.can_sign_in else COUNTER
+
+    def book(self, journey: Journey, agent: Agent) -> str:
+        return self.pages(agent).book(journey, agent)
+
+
+class Pages(Channel):
+    base = ""
+    home = "/"
+    shows_progress_code = True
+
+    def browser(self, journey: Journey, agent: Agent) -> Browser:
+        """Return a browser in which the agent acts for their principal."""
+        return journey.city.remember((self, agent), lambda: self.sign_in(journey, agent))
+
+    def sign_in(self, journey: Journey, agent: Agent) -> Browser:
+        raise NotImplementedError
+
+    def pages(self, agent: Agent) -> Pages:
+        return self
+
+    def begin(self, journey: Journey, browser: Browser) -> Page:
+        return browser.open(f"{self.base}/items/{journey.item.code}/apply")
+
+    def file(self, journey: Journey, agent: Agent) -> str:
+        browser = self.browser(journey, agent)
+        return self.fill_in(journey, agent, browser, self.begin(journey, browser))
+
+    def fill_in(self, journey: Journey, agent: Agent, browser: Browser, page: Page) -> str:
+        """Go through the pages of an application, in whatever order they come, until it is filed."""
+        answers = journey.combination.service.answers(journey, agent)
+        rows = {name: answers.pop(name)[0] for name, value in list(answers.items()) if isinstance(value, list)}
+        for row in rows.values():
+            answers |= row
+        uploaded: set[str] = set()
+        for _ in range(_MAX_PAGES):
+            if page.status not in (200, 422):
+                break
+            if filed := _FILED.search(page.path):
+                return filed[1]
+            page = self.turn_page(journey, agent, browser, page, answers, rows, uploaded)
+        raise DeadEnd(f"the application is not filed: {page}")
+
+    def turn_page(
+        self,
+        journey: Journey,
+        agent: Agent,
+        browser: Browser,
+        page: Page,
+        answers: dict[str, str],
+        rows: dict[str, Any],
+        uploaded: set[str],
+    ) -> Page:
+        """Type what the page asks for, and press one button. `rows` are the lists that still need their row."""
+        form = next((form for form in page.forms if _APPLICATION.search(form.path)), None)
+        if form is None:
+            raise DeadEnd(f"the page has no application form: {page}")
+        typed = form.fill_gaps(answers)
+        for name, value, url in form.buttons:
+            group = value.partition("-")[0]
+            if name == "_add_row" and group in rows:
+                del rows[group]
+                return browser.post(url or form.action, form.values | typed | {name: value})
+            if answers.get(name.rpartition("-")[2]) == value:
+                typed[name] = value
+        files = {}
+        for name in set(form.uploads) - uploaded:
+            files[name] = _scan(agent, name.removeprefix("_file."))
+            uploaded.add(name)
+        if "seen" in form.fields:
+            typed["seen"] = form.fields["seen"]
+        if any(name == "wish" for name, _, _ in form.buttons):
+            typed["wish"] = "submit"
+        # The last page saves itself, and only one of its buttons files the application.
+        url = next((url for _, _, url in form.buttons if url.endswith("/submit")), form.action)
+        return browser.post(url, form.values | typed, files)
+
+    def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
+        browser = self.browser(journey, agent)
+        page = browser.open(f"{self.base}/cases/{journey.number}/correct")
+        files = self.attach(browser, page, document, _scan(agent, document)) if document else {}
+        browser.submit(page.form("/correct"), changes, files).require_ok()
+
+    def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
+        """Return the files that are sent with the form."""
+        return {f"_file.{document}": upload}
+
+    def answer(self, journey: Journey, agent: Agent) -> None:
+        browser = self.browser(journey, agent)
+        form = browser.open(f"{self.base}/cases/{journey.number}").form("/answer")
+        browser.submit(form, {"reply.text": ANSWER}).require_ok()
+
+    def withdraw(self, journey: Journey, agent: Agent) -> None:
+        browser = self.browser(journey, agent)
+        if journey.joint:
+            form = browser.open(f"{self.base}/joint/{journey.joint}/withdraw?part=").form("/withdraw")
+        else:
+            form = browser.open(f"{self.base}/cases/{journey.number}/actions?action=withdraw").form("/actions")
+        browser.submit(form).require_ok()
+
+    def book(self, journey: Journey, agent: Agent) -> str:
+        """Book a later day, so that neither the time of the test nor a reminder matters. Return the booking's id."""
+        browser = self.browser(journey, agent)
+        day = day_of(datetime.now(UTC)) + timedelta(days=3)
+        form = browser.open(f"{self.base}/items/{journey.item.code}/book?hall={HALL}&day={day}").form("/book")
+        booked = browser.submit(form, {"starts_at": form.fields["starts_at"][0]}).require_ok()
+        return booked.path.rpartition("/")[2]
+
+
+class Web(Pages):
+    name = recorded_as = "web"
+    start = "/login/start"
+
+    def sign_in(self, journey: Journey, agent: Agent) -> Browser:
+        if not agent.grant:
+            browser = journey.city.browser(agent.person)
+            browser.open(f"{self.start}?next={self.base}/cases")
+            return browser
+        browser = self.browser(journey, Agent(agent.person, agent.person)).copy()
+        grants = "companies" if agent.company else "mandates"
+        browser.post(f"{self.base}/account/{grants}/{agent.grant}/act").require_ok()
+        return browser
+
+    def renew(self, journey: Journey, agent: Agent) -> str:
+        if agent.items:
+            # Whoever is restricted to a service has no list of certificates.
+            return self.file(journey, agent)
+        browser = self.browser(journey, agent)
+        form = browser.open(f"{self.base}/certificates/{journey.number}-1").form("/renew")
+        return self.fill_in(journey, agent, browser, browser.submit(form))
+
+
+class App(Web):
+    name = recorded_as = "app"
+    base, start = "/app", "/app/login"
+
+
+class Counter(Pages):
+    name, recorded_as = "counter", "hall"
+    base = "/hall/visit"
+
+    def browser(self, journey: Journey, agent: Agent) -> Browser:
+        """Read the agent's card. All journeys share the counter, so each use begins a visit."""
+        counter = journey.city.counter
+        card = {"id_number": agent.person.id_number}
+        if counter.post("/hall/visits", card).status == 404:
+            # The person has no account of their own yet, only one that a partner has opened.
+            counter.post("/hall/visits", card | {"name": agent.person.name}).require_ok()
+        if agent.company:
+            counter.post(f"{self.base}/companies/{agent.grant}/serve").require_ok()
+        return counter
+
+    def begin(self, journey: Journey, browser: Browser) -> Page:
+        return browser.post(f"{self.base}/items/{journey.item.code}/form")
+
+
+class Kiosk(Pages):
+    name = recorded_as = "kiosk"
+    base, home = "/kiosk", "/cases"
+    shows_progress_code = False
+
+    def sign_in(self, journey: Journey, agent: Agent) -> Browser:
+        kiosk = Browser(journey.city.site)
+        code = _search(r"[B-Z]{4}-[B-Z]{4}", kiosk.post("/kiosk/start"))[0]
+        journey.city.browser(agent.person).post("/device", {"user_code": code, "decision": "allow"}).require_ok()
+        kiosk.open("/kiosk/wait")
+        return kiosk
+
+    def turn_page(
+        self,
+        journey: Journey,
+        agent: Agent,
+        browser: Browser,
+        page: Page,
+        answers: dict[str, str],
+        rows: dict[str, Any],
+        uploaded: set[str],
+    ) -> Page:
+        if page.path.endswith("/check"):
+            # A kiosk skips optional questions, and its last page links to them.
+            for name in ("company_name", "credit_code"):
+                link = next((url for url in page.links if f"/questions/{name.replace('_', '-')}" in url), None)
+                if link and name in answers:
+                    form = browser.open(link).form(name.replace("_", "-"))
+                    return browser.submit(form, {name: answers.pop(name)})
+            for document in set(journey.item.documents) - uploaded:
+                self.attach(browser, page, document, _scan(agent, document))
+                uploaded.add(document)
+        return super().turn_page(journey, agent, browser, page, answers, rows, uploaded)
+
+    def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
+        """Photograph the document with a phone, whose page gets the ticket from the kiosk's QR code."""
+        ticket = _search(r'data-ticket="([^"]+)"', page)[1]
+        browser.phone().post(f"/bring/papers/{document}", {"ticket": ticket}, {"file": upload}).require_ok()
+        return {}
+
+    def book(self, journey: Journey, agent: Agent) -> str:
+        return WEB.book(journey, agent)
+
+
+def _search(pattern: str, page: Page) -> re.Match[str]:
+    found = re.search(pattern, page.html)
+    if found is None:
+        raise DeadEnd(f"nothing matches {pattern}: {page}")
+    return found
+
+
+class Client(Channel):
+    """A first-party client of the API."""
+
+    name, recorded_as = "api", "web"
+
+    def api(self, journey: Journey, agent: Agent) -> Api:
+        return journey.city.api(agent)
+
+    def file(self, journey: Journey, agent: Agent) -> str:
+        api, item = self.api(journey, agent), journey.item
+        known = api.read(f"/items/{item.code}/known-answers")["answers"]
+        form = {name: value for name, value in _form(journey, agent).items() if name not in known}
+        draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
+        for document in item.documents:
+            api.upload(f"/drafts/{draft}", document, _scan(agent, document))
+        return str(api.send(f"/drafts/{draft}/submission")["number"])
+
+    def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
+        api = self.api(journey, agent)
+        if document:
+            api.upload(f"/cases/{journey.number}", document, _scan(agent, document))
+        details = {"form": self.read_form(journey, agent) | dict(changes)} if changes else {}
+        api.act(journey.number, "correct", **details)
+
+    def read_form(self, journey: Journey, agent: Agent) -> dict[str, Any]:
+        return dict(self.api(journey, agent).read(f"/cases/{journey.number}")["form"])
+
+    def answer(self, journey: Journey, agent: Agent) -> None:
+        self.api(journey, agent).send(f"/cases/{journey.number}/answer", {"text": ANSWER})
+
+    def withdraw(self, journey: Journey, agent: Agent) -> None:
+        path = f"/joint-cases/{journey.joint}" if journey.joint else f"/cases/{journey.number}"
+        self.api(journey, agent).send(f"{path}/actions", {"action": "withdraw"})
+
+    def renew(self, journey: Journey, agent: Agent) -> str:
+        return WEB.renew(journey, agent)
+
+
+def _form(journey: Journey, agent: Agent, version: str = "") -> dict[str, Any]:
+    """Return the answers to the questions that this version of the item has, by default the newest."""
+    params = {"version": version} if version else {}
+    questions = journey.city.staff_api.read(f"/items/{journey.item.code}", **params)["form"]["properties"]
+    answers = journey.combination.service.answers(journey, agent)
+    return {name: value for name, value in answers.items() if name in questions}
+
+
+class Partner(Client):
+    """A bank that has identified the applicant."""
+
+    name = "partner"
+
+    def api(self, journey: Journey, agent: Agent) -> Api:
+        return journey.city.partner_api
+
+    def file(self, journey: Journey, agent: Agent) -> str:
+        api, item = self.api(journey, agent), journey.item
+        form = _form(journey, agent)
+        draft = api.send("/drafts", {"item": item.code, "form": form})["id"]
+        documents = [api.upload(f"/drafts/{draft}", code, _scan(agent, code)) for code in item.documents]
+        applicant = {"name": agent.person.name, "id_number": agent.person.id_number}
+        application = {"item": item.code, "form": form, "documents": documents, "applicant": applicant}
+        journey.reference = f"{agent.person.username}-{journey.step}"
+        return str(api.send("/cases", application | {"reference": journey.reference})["number"])
+
+    def read_form(self, journey: Journey, agent: Agent) -> dict[str, Any]:
+        """A partner cannot read the form, and has kept what it sent."""
+        return _form(journey, agent, version="1")
+
+    def answer(self, journey: Journey, agent: Agent) -> None:
+        COUNTER.answer(journey, agent)
+
+    def renew(self, journey: Journey, agent: Agent) -> str:
+        return self.file(journey, agent)
+
+    def why_not(self, combination: Combination) -> str | None:
+        return "partners file no bundles" if combination.service.is_bundle else None
+
+
+WEB, COUNTER = Web(), Counter()
+CHANNELS = (WEB, App(), Client(), COUNTER, Kiosk(), Partner())

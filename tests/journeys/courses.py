@@ -1,0 +1,218 @@
+"""The values of the dimension `course`: what staff do first, how the applicant's side responds, and how it ends."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from tests.journeys.browser import DeadEnd, translate
+from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES
+from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
+from tests.journeys.value import Value
+
+if TYPE_CHECKING:
+    from tests.journeys.dimensions import Combination
+
+
+class Course(Value):
+    """Unless a course says otherwise, staff accept the case and approve it."""
+
+    tasks: tuple[str, ...] = ()
+    """The kinds of task that it brings about."""
+
+    def act(self, journey: Journey) -> None:
+        journey.city.staff_api.act(journey.number, "accept")
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        """Do what the applicant's side has to do. By default there is nothing."""
+
+    def decide(self, journey: Journey) -> None:
+        staff = journey.city.staff_api
+        if staff.read(f"/cases/{journey.number}")["status"] == "submitted":
+            staff.act(journey.number, "accept")
+        if journey.combination.service.has_inspection:
+            _inspect(journey)
+        _approve_on_page(journey)
+        if journey.joint:
+            parts = staff.read(f"/joint-cases/{journey.joint}")["parts"]
+            journey.later_parts = [part["number"] for part in parts[1:]]
+        for number in journey.later_parts:
+            staff.act(number, "accept_and_approve")
+        journey.is_approved = True
+        journey.news = "case.approved"
+
+    def follow_up(self, journey: Journey) -> None:
+        """Do what comes after the decision. By default there is nothing."""
+
+
+def _inspect(journey: Journey) -> None:
+    staff = journey.city.staff_api
+    staff.send(f"/cases/{journey.number}/steps/{INSPECTION}/record", {"form": {"passed": True}}, "PUT")
+    staff.act(journey.number, "finish_step")
+
+
+def _approve_on_page(journey: Journey) -> None:
+    """One press approves, unless the applicant is in doubt. API clients are not asked to confirm."""
+    staff, url = journey.city.staff_api, f"/cases/{journey.number}"
+    press = {"action": "approve", "_version": staff.read(url)["sequence"]}
+    page = journey.city.desk.post(f"{url}/actions", press)
+    is_approved = staff.read(url)["status"] == "closed"
+    if journey.doubt:
+        journey.record("identity.confirmation", not is_approved, f"one press approves, although {journey.doubt}")
+    elif not is_approved:
+        raise DeadEnd(f"one press does not approve: {page}")
+    if not is_approved:
+        staff.act(journey.number, "approve")
+
+
+def _send_correction(journey: Journey, agent: Agent, changes: dict[str, str], document: str = "") -> None:
+    """A company that was renamed need not type its new name. If it has to, the journey goes on with that."""
+    channel, company = journey.combination.channel, journey.company
+    is_renamed = company is not None and company.is_renamed
+    refusal = None
+    try:
+        channel.correct(journey, agent, changes, document)
+    except DeadEnd as dead_end:
+        if not is_renamed:
+            raise
+        refusal = dead_end
+        channel.correct(journey, agent, changes | {"company_name": company.name}, document)
+    if is_renamed:
+        journey.record("next-step.former-name", refusal is None, refusal)
+
+
+def _require_status(journey: Journey, *statuses: str) -> None:
+    status = journey.city.staff_api.read(f"/cases/{journey.number}")["status"]
+    if status not in statuses:
+        raise DeadEnd(f"the case is {status}")
+
+
+class Approve(Course):
+    name = "approve"
+    tasks = ("fetch",)
+
+
+class Refuse(Course):
+    name = "refuse"
+
+    def decide(self, journey: Journey) -> None:
+        journey.city.staff_api.act(journey.number, "refuse", note="不符合条件。")
+        journey.news = "case.refused"
+
+
+class Correct(Course):
+    """Staff cannot read a document."""
+
+    name = "correct"
+    tasks = (CORRECTION,)
+
+    def act(self, journey: Journey) -> None:
+        self.request(journey, {"document": journey.item.documents[0]})
+
+    def request(self, journey: Journey, missing: dict[str, str]) -> None:
+        journey.city.staff_api.act(journey.number, "request_correction", missing=[missing], note="请补正。")
+        journey.pending = CORRECTION
+        journey.news = "case.correction-requested"
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        _send_correction(journey, agent, {}, journey.item.documents[0])
+        _require_status(journey, "submitted")
+        journey.pending = ""
+
+    def decide(self, journey: Journey) -> None:
+        # A case whose applicant has closed their account waits until it lapses.
+        if not journey.pending:
+            super().decide(journey)
+
+
+class Recheck(Correct):
+    """After the inspection, staff ask for another phone number. The applicant also changes the inspected address."""
+
+    name = "recheck"
+
+    def act(self, journey: Journey) -> None:
+        journey.city.staff_api.act(journey.number, "accept")
+        _inspect(journey)
+        self.request(journey, {"field": "telephone"})
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        changes = {"telephone": "0571-81000002", "premises": OTHER_PREMISES}
+        _send_correction(journey, agent, changes)
+        _require_status(journey, "accepted")
+        journey.pending = ""
+
+    def decide(self, journey: Journey) -> None:
+        if journey.pending:
+            return
+        page = journey.city.desk.open(f"/cases/{journey.number}")
+        journey.record("identity.inspected", INSPECTED_PREMISES in page.text and OTHER_PREMISES in page.text, page)
+        journey.city.staff_api.act(journey.number, "return_to_step", to=INSPECTION, note="地址变了。")
+        super().decide(journey)
+
+    def why_not(self, combination: Combination) -> str | None:
+        return None if combination.service.has_inspection else "the service has no step before the decision"
+
+
+class Question(Course):
+    name = "question"
+    tasks = (QUESTION,)
+
+    def act(self, journey: Journey) -> None:
+        super().act(journey)
+        journey.city.staff_api.send(f"/cases/{journey.number}/questions", {"text": "门牌号是8号还是18号？"})
+        journey.pending = QUESTION
+        journey.news = "question.asked"
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        journey.combination.channel.answer(journey, agent)
+        journey.pending = ""
+
+    def decide(self, journey: Journey) -> None:
+        super().decide(journey)
+        journey.pending = ""
+
+
+class Withdraw(Course):
+    name = "withdraw"
+
+    def act(self, journey: Journey) -> None:
+        # Partners withdraw only until the acceptance.
+        journey.city.staff_api.act(journey.number, "claim")
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        journey.combination.channel.withdraw(journey, agent)
+        _require_status(journey, "withdrawn")
+
+    def decide(self, journey: Journey) -> None:
+        """Nothing is left to decide."""
+
+
+class Renew(Course):
+    name = "renew"
+    tasks = ("renew",)
+
+    def follow_up(self, journey: Journey) -> None:
+        journey.renewal = journey.combination.channel.renew(journey, journey.responder)
+
+    def why_not(self, combination: Combination) -> str | None:
+        return None if combination.service.is_renewable else "the service issues nothing that is renewed"
+
+
+class Book(Course):
+    """The filer books a visit, and whoever is entitled then shows their card in the hall."""
+
+    name = "book"
+
+    def act(self, journey: Journey) -> None:
+        super().act(journey)
+        journey.booking = journey.combination.channel.book(journey, journey.filer)
+
+    def respond(self, journey: Journey, agent: Agent) -> None:
+        person = agent.person
+        page = journey.city.counter.post(
+            "/hall/bookings", {"person": person.id_number if person.is_verified else person.phone}
+        )
+        is_found = page.status in (200, 422) and translate("booking.fault-unknown") not in page.text
+        journey.record("next-step.check-in", is_found, page)
+
+
+COURSES = (Approve(), Refuse(), Correct(), Recheck(), Question(), Withdraw(), Renew(), Book())

@@ -1,0 +1,116 @@
+"""The combinations of values that exist, and the sets of them that the tests run."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterable
+from functools import cache
+from typing import Any, NamedTuple
+
+from covertable import make
+
+from tests.journeys.applicants import APPLICANTS, Applicant
+from tests.journeys.catalogue import SERVICES, Service
+from tests.journeys.changes import CHANGES, Change
+from tests.journeys.channels import CHANNELS, Channel
+from tests.journeys.courses import COURSES, Course
+
+
+class Combination(NamedTuple):
+    applicant: Applicant
+    channel: Channel
+    service: Service
+    course: Course
+    change: Change
+
+    @classmethod
+    def parse(cls, journey_id: str) -> Combination:
+        """Raise `ValueError` with the reason if there is no such journey."""
+        names = journey_id.split("-")
+        if len(names) != len(cls._fields):
+            raise ValueError(f"the id of a journey is {'-'.join(cls._fields).upper()}")
+        values = []
+        for name, (dimension, known) in zip(names, DIMENSIONS.items(), strict=True):
+            if name not in known:
+                raise ValueError(f"{name} is no {dimension}; choose from {', '.join(known)}")
+            values.append(known[name])
+        combination = cls(*values)
+        if reason := combination.why_not():
+            raise ValueError(f"{journey_id} cannot exist: {reason}")
+        return combination
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        return tuple(value.name for value in self)
+
+    @property
+    def id(self) -> str:
+        return "-".join(self.names)
+
+    def why_not(self) -> str | None:
+        return next(filter(None, (value.why_not(self) for value in self)), None)
+
+
+DIMENSIONS: dict[str, dict[str, Any]] = {
+    dimension: {value.name: value for value in values}
+    for dimension, values in zip(Combination._fields, (APPLICANTS, CHANNELS, SERVICES, COURSES, CHANGES), strict=True)
+}
+
+PINNED = (
+    "handler-web-bundle-correct-nothing",
+    "family-api-bundle-question-republished",
+    "representative-app-written-renew-leaves",
+    "representative-counter-bundle-question-conflict",
+    "representative-api-imported-book-closed",
+    "handler-app-written-recheck-renamed",
+    "owner-counter-imported-refuse-nothing",
+    "owner-counter-written-correct-deregistered",
+    "offline-partner-imported-question-nothing",
+    "outsider-kiosk-written-approve-conflict",
+)
+"""Journeys that have found a bug which takes three or more values. A new value reshuffles the others, but not these."""
+
+MAX_IN_CI = 50
+"""How many journeys fit into the 200 seconds that CI has for them. The first ones cover the most pairs."""
+
+
+@cache
+def list_possible() -> list[Combination]:
+    product = itertools.product(*(values.values() for values in DIMENSIONS.values()))
+    return [combination for combination in map(Combination._make, product) if not combination.why_not()]
+
+
+def covered_by(combinations: Iterable[Combination], strength: int) -> set[tuple[str, ...]]:
+    """Return the pairs or triples of values that occur in these combinations."""
+    return {names for combination in combinations for names in itertools.combinations(combination.names, strength)}
+
+
+@cache
+def cover(strength: int) -> list[Combination]:
+    """Return the pinned journeys, and further ones until every possible pair (2) or triple (3) of values occurs."""
+    dimensions = list(DIMENSIONS)
+    # The generator fills a row value by value, so it has to know which partial rows can be completed.
+    constraints = []
+    for size in range(2, len(dimensions) + 1):
+        possible = covered_by(list_possible(), size)
+        for keys in itertools.combinations(dimensions, size):
+
+            def is_possible(row: dict[str, str], keys: tuple[str, ...] = keys, possible: Any = possible) -> bool:
+                return tuple(row[key] for key in keys) in possible
+
+            constraints.append({"operator": "fn", "requires": keys, "evaluate": is_possible})
+    factors = {dimension: list(values) for dimension, values in DIMENSIONS.items()}
+    presets = [dict(zip(dimensions, Combination.parse(journey_id).names, strict=True)) for journey_id in PINNED]
+    rows = make(factors, strength=strength, presets=presets, constraints=constraints)
+    generated = ("-".join(row[dimension] for dimension in dimensions) for row in rows)
+    return [Combination.parse(journey_id) for journey_id in dict.fromkeys((*PINNED, *generated))]
+
+
+def list_for_ci() -> list[Combination]:
+    return cover(2)[:MAX_IN_CI]
+
+
+def list_for_long_run() -> list[Combination]:
+    """Return the pairs that CI has no time for, and the triples."""
+    in_ci = set(list_for_ci())
+    return [combination for combination in dict.fromkeys((*cover(2), *cover(3))) if combination not in in_ci]

@@ -1,0 +1,361 @@
+"""What holds in every journey. The name of a check begins with its invariant, and `known_failures.py` refers to it."""
+
+from __future__ import annotations
+
+import io
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from pypdf import PdfReader
+
+from onehall.contracts import topology
+from tests.journeys.browser import Browser, DeadEnd, Page, translate
+from tests.journeys.catalogue import ID_CARD
+from tests.journeys.channels import COUNTER, WEB, Pages
+from tests.journeys.city import City
+from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
+from tests.support.checks.sent_mails import mails
+
+WARNINGS = {"unverified": "未实名核验", "stated": "未.{0,4}核[实验]", "deregistered": "注销"}
+"""What an officer's page says about each kind of doubt."""
+
+
+@dataclass(frozen=True)
+class Invariant:
+    """`is_eventual` says that it follows from events or cached sessions, and so may take a moment to hold."""
+
+    check: Callable[[Journey], None]
+    after: tuple[str, ...]
+    is_eventual: bool
+
+
+INVARIANTS: list[Invariant] = []
+
+
+def after(*steps: str, is_eventual: bool = False) -> Callable[[Callable[[Journey], None]], Callable[[Journey], None]]:
+    def register(check: Callable[[Journey], None]) -> Callable[[Journey], None]:
+        INVARIANTS.append(Invariant(check, steps, is_eventual))
+        return check
+
+    return register
+
+
+def _own_browser(journey: Journey, agent: Agent) -> Browser:
+    return WEB.browser(journey, Agent(agent.person, agent.person))
+
+
+def _paths(journey: Journey) -> list[str]:
+    """Return the API's paths of the case, or of the bundle and the parts that have begun."""
+    paths = [f"/cases/{number}" for number in journey.numbers]
+    return [f"/joint-cases/{journey.joint}", *paths] if journey.joint else paths
+
+
+# 1. Identity: everything names the applicant as it is now, and staff are warned of a doubtful one.
+
+
+@after("file", "change", "decide", is_eventual=True)
+def api_names_the_applicant(journey: Journey) -> None:
+    case = journey.city.staff_api.get(f"/cases/{journey.number}").text
+    has_code = journey.company is None or journey.company.code in case
+    journey.record("identity.api", journey.applicant.name in case and has_code, case)
+
+
+@after("change", is_eventual=True)
+def staff_find_the_applicant(journey: Journey) -> None:
+    desk, applicant = journey.city.desk, journey.applicant
+    page = desk.open(f"/cases/{journey.number}")
+    journey.record("identity.staff-page", applicant.name in page.text, page)
+    if journey.doubt:
+        journey.record("identity.warning", re.search(WARNINGS[journey.doubt], page.text), page)
+
+    def search(check: str, **query: str) -> None:
+        found = desk.post("/work/person", query)
+        journey.record(check, any(journey.number in url for url in (found.path, *found.links)), found)
+
+    if journey.company:
+        search("identity.search", company=applicant.name)
+    elif not applicant.is_closed:
+        search("identity.search", id_number=applicant.id_number if applicant.is_verified else applicant.phone)
+    if journey.stated:
+        search("identity.search-stated", company=journey.stated.company.code)
+
+
+@after("decide")
+def results_name_the_applicant(journey: Journey) -> None:
+    if not journey.is_approved:
+        return
+    staff, name = journey.city.staff_api, journey.applicant.name
+    for number in journey.numbers:
+        result = staff.read(f"/cases/{number}/result/details")
+        verified = str(staff.read(f"/verify/{result['code']}"))
+        if journey.company:
+            journey.record("identity.result", name in str(result), result)
+            journey.record("identity.verify", name in verified, verified)
+            journey.record("leak.result", journey.filer.person.id_number not in str(result), result)
+        elif journey.combination.service.names_the_person:
+            journey.record("identity.result", name in str(result), result)
+            journey.record("identity.verify", f"{name[0]}*" in verified and name not in verified, verified)
+
+
+# 2. Access: the entitled can list and open the case and its parts, and nobody else can do either.
+
+
+@after("file", "act", "change", "respond", "decide", is_eventual=True)
+def the_entitled_have_access(journey: Journey) -> None:
+    for agent in journey.entitled:
+        if agent.person.can_sign_in:
+            api = journey.city.api(agent)
+            listed = api.get("/cases").text
+            closed = [path for path in _paths(journey) if not api.get(path).is_success]
+        elif journey.step == "decide":
+            # An earlier visit would make an account that a partner has opened the person's own.
+            counter = COUNTER.browser(journey, agent)
+            listed = counter.open(f"{COUNTER.base}/cases").html
+            pages = [COUNTER.base + path.replace("joint-cases", "joint") for path in _paths(journey)]
+            closed = [path for path in pages if counter.get(path).status != 200]
+        else:
+            continue
+        is_listed = all(number in listed for number in journey.numbers) or (journey.joint and journey.joint in listed)
+        journey.record("access.list", is_listed, f"{agent.person.username} does not find it")
+        journey.record("access.open", not closed, f"{agent.person.username} cannot open {closed}")
+
+
+@after("change", "decide")
+def nobody_else_has_access(journey: Journey) -> None:
+    city = journey.city
+    others = {"stranger": journey.stated.person if journey.stated else city.stranger}
+    if journey.leaver:
+        others["leaver"] = journey.leaver.person
+        try:
+            city.exchange(journey.leaver)
+        except DeadEnd:
+            journey.record("access.leaver-token", True)
+        else:
+            journey.record("access.leaver-token", False, "the leaver gets a new token")
+    if journey.conflicted:
+        others["conflict"] = journey.conflicted
+    for role, person in others.items():
+        api = city.own_api(person)
+        opened = [path for path in _paths(journey) if api.get(path).status_code not in (403, 404)]
+        journey.record(f"access.{role}-opens", not opened, opened)
+        journey.record(f"access.{role}-lists", not api.read("/cases", q=journey.number)["items"], "it is listed")
+
+
+@after("follow-up", is_eventual=True)
+def the_leaver_is_out(journey: Journey) -> None:
+    """This comes last, because the gateway remembers a session for half a minute."""
+    if not journey.leaver:
+        return
+    page = journey.old_session.get(f"/joint/{journey.joint}" if journey.joint else f"/cases/{journey.number}")
+    journey.record("access.leaver-session", page.status != 200 or journey.item.name not in page.text, page)
+    events = {entry["event"] for entry in _inbox(journey, journey.leaver)}
+    journey.record("access.leaver-messages", not events & {"case.approved", "case.refused"}, events)
+
+
+# 5. Reached: a request or a decision ends in a message on which its reader can act, or in a call task.
+
+
+def _inbox(journey: Journey, agent: Agent) -> list[dict[str, Any]]:
+    entries = journey.city.own_api(agent.person).read("/inbox")["items"]
+    return [entry for entry in entries if entry["number"] in journey.numbers]
+
+
+@after("act", "decide", is_eventual=True)
+def the_news_reaches_somebody(journey: Journey) -> None:
+    if not journey.news:
+        return
+    for agent in journey.entitled:
+        if not agent.person.can_sign_in:
+            _check_offline_reader(journey)
+        # A mandate brings no messages: they go to the principal.
+        elif agent.company or not agent.grant:
+            _check_inbox(journey, agent)
+
+
+def _check_inbox(journey: Journey, agent: Agent) -> None:
+    entry = next((entry for entry in _inbox(journey, agent) if entry["event"] == journey.news), None)
+    journey.record("reached.inbox", entry, f"{agent.person.username} has no {journey.news}")
+    if entry is None:
+        return
+    if agent.company:
+        text = entry["subject"]["zh-Hans"] + entry["body"]["zh-Hans"]
+        journey.record("reached.names-company", agent.company.name in text, text)
+    browser = _own_browser(journey, agent).copy()
+    page = browser.get(entry["page"] or f"/cases/{entry['number']}")
+    presses = [form for form in page.forms if form.path.endswith("/act")]
+    if len(presses) == 1:
+        page = browser.submit(presses[0])
+    journey.record("reached.link", page.status == 200 and entry["number"] in page.path, page)
+
+
+def _is_on_its_way(delivery: dict[str, Any]) -> bool:
+    if delivery["channel"] == "letter":
+        return delivery["reason"] == "printing"
+    return delivery["channel"] == "sms" and delivery["status"] in ("sent", "delivered")
+
+
+def _check_offline_reader(journey: Journey) -> None:
+    """No message has the text of a question, so somebody who cannot sign in has to be called."""
+    deliveries = journey.city.staff_api.read("/deliveries", case=journey.number)["items"]
+    is_sent = any(_is_on_its_way(delivery) for delivery in deliveries if delivery["event"] == journey.news)
+    has_call = journey.city.desk.open(f"/cases/{journey.number}").find_form("/call") is not None
+    if journey.pending == QUESTION:
+        journey.record("reached.call", has_call, "nobody is asked to call")
+    else:
+        check = "reached.request" if journey.pending else "reached.decision"
+        journey.record(check, is_sent or has_call, deliveries)
+
+
+@after("act", is_eventual=True)
+def a_stated_company_is_notified(journey: Journey) -> None:
+    if journey.stated:
+        inbox = journey.city.own_api(journey.stated.person).get("/inbox").text
+        journey.record("reached.stated-company", journey.item.code in inbox or journey.item.name in inbox, inbox)
+
+
+# 3 and 4. No dead end, and the same tasks: every page agrees with the model, and a task's link opens.
+
+
+def _task_links(journey: Journey, page: Page) -> list[str]:
+    """Return where the page offers to correct the case or to answer its question."""
+    targets = re.compile(rf"/cases/{journey.number}(/correct|#questions)")
+    return [url for url in page.links if targets.search(url)]
+
+
+@after("change", "respond", is_eventual=True)
+def pages_show_the_tasks(journey: Journey) -> None:
+    agent = journey.responder
+    if agent is None or not {CORRECTION, QUESTION} & set(journey.combination.course.tasks):
+        return
+    state = "shown" if journey.pending else "gone"
+
+    def record(where: str, is_shown: object, seen: object) -> None:
+        journey.record(f"tasks.{where}-{state}", bool(is_shown) == bool(journey.pending), seen)
+
+    pages = journey.combination.channel.pages(agent)
+    _check_channel(journey, pages, record)
+    if journey.company and agent.person.can_sign_in:
+        own = _own_browser(journey, agent)
+        home = own.open("/")
+        record("own-home", translate("home.nothing-waits") not in home.text, home)
+        companies = own.open("/account/companies")
+        record("companies", translate("companies.waiting", count=1) in companies.text, companies)
+    if journey.pending and agent.person.can_sign_in and (agent.company or not agent.grant):
+        closing = _own_browser(journey, agent).open("/account/close")
+        record("closing", any(journey.number in url for url in closing.links), closing)
+    if journey.combination.channel.name == "partner":
+        (case,) = journey.city.partner_api.read("/cases", reference=journey.reference)["items"]
+        record("partner", case["status"] == "correction_requested" or case.get("tasks"), case)
+
+
+def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object, object], None]) -> None:
+    browser = pages.browser(journey, journey.responder)
+    home = browser.open(pages.base + pages.home)
+    links = _task_links(journey, home)
+    # A clerk takes documents on paper with one button.
+    takes_paper = any(value == "correct" for form in home.forms for _, value, _ in form.buttons)
+    record("home", links or takes_paper, home)
+    for link in links[:1]:
+        page = browser.get(link)
+        journey.record("next-step.task-link", page.status == 200, page)
+    case = browser.get(f"{pages.base}/cases/{journey.number}")
+    if case.status == 200:
+        record("case", any("/correct" in url for url in _task_links(journey, case)) or case.find_form("/answer"), case)
+    code = re.search(translate("progress.code") + r"\W*([a-z0-9]{5}-[a-z0-9]{5})", case.text)
+    if journey.company:
+        journey.record("access.progress-link", not code, "a company's case has a progress code")
+    elif journey.responder.person is journey.applicant and pages.shows_progress_code:
+        progress = journey.city.staff_api.read(f"/progress/{journey.number}", code=code[1] if code else "")
+        record("progress", progress["awaited"] == "applicant" or progress.get("tasks"), progress)
+    if journey.joint:
+        bundle = browser.open(f"{pages.base}/joint/{journey.joint}")
+        record("bundle", translate("joint.asked-of-you") in bundle.text, bundle)
+
+
+# 6. No leak: an agent's ID number, ID scan and home address reach no colleague, company letter or event.
+
+
+@after("file")
+def colleagues_see_nothing_private(journey: Journey) -> None:
+    colleague, filer = journey.colleague, journey.filer.person
+    if colleague is None:
+        return
+    api = journey.city.api(colleague)
+    case = api.read(f"/cases/{journey.number}")
+    journey.record("leak.id-number", filer.id_number not in str(case), case)
+    journey.record("leak.address", filer.street not in str(case), case["form"])
+    for part in journey.item.parts[1:]:
+        page = WEB.browser(journey, colleague).open(f"/joint/{journey.joint}/parts/{part}/correct")
+        journey.record("leak.waiting-part", filer.id_number not in page.html, page)
+    for file in _id_scans(journey, journey.number):
+        journey.record("leak.scan", not api.get(f"/documents/{file['id']}").is_success, "the colleague opens it")
+
+
+@after("follow-up")
+def a_renewal_has_nothing_of_a_colleague(journey: Journey) -> None:
+    filer = journey.filer.person
+    if not (journey.renewal and journey.company) or journey.responder == journey.filer:
+        return
+    form = str(journey.city.staff_api.read(f"/cases/{journey.renewal}")["form"])
+    journey.record("leak.renewal-answers", filer.id_number not in form and filer.street not in form, form)
+    names = [file["name"] for file in _id_scans(journey, journey.renewal)]
+    journey.record("leak.renewal-scan", filer.scan not in names, names)
+
+
+def _id_scans(journey: Journey, number: str) -> list[dict[str, Any]]:
+    documents = journey.city.staff_api.read(f"/cases/{number}/documents")["asked"]
+    return [file for document in documents if document["code"] == ID_CARD for file in document["files"]]
+
+
+# 7. Clean. The browsers watch for server errors and the demo's city. The rest is read once for all journeys.
+
+
+def check_what_is_left(city: City, journeys: Sequence[Journey]) -> None:
+    letters = _print_letters(city)
+    sent = [f"{mail.subject}\n{mail.text}" for mail in mails(city.platform.state)]
+    events = "\n".join(
+        row[0] for service in topology.publishers() for row in city.ledger.query(service, "SELECT body FROM outbox")
+    )
+    dead_letters = city.ledger.dead_letters()
+    for journey in journeys:
+        person = journey.filer.person
+        private = (person.name, person.id_number, person.phone, person.street, person.scan)
+        journey.record("leak.event", not [value for value in private if value in events], "an event has their data")
+        journey.record("clean.dead-letters", dead_letters == 0, f"the platform has {dead_letters}")
+        if not journey.number:
+            continue
+        for text in (text for text in (*sent, *letters) if journey.number in text):
+            journey.record("clean.messages", "广安" not in text, text)
+            if journey.company:
+                journey.record("access.progress-link", "/progress#" not in text, text)
+        for letter in (letter for letter in letters if journey.company and journey.number in letter):
+            journey.record("leak.letter", person.street not in letter, letter)
+        if person.is_closed:
+            _check_closed_account(journey)
+
+
+def _print_letters(city: City) -> list[str]:
+    """Print and post all letters that wait, and return the text of each."""
+    page = city.desk.post("/department/letters/batches").require_ok()
+    letters = []
+    for url in {url for url in page.links if url.endswith("letters.pdf")}:
+        pdf = PdfReader(io.BytesIO(city.desk.http.get(url).raise_for_status().content))
+        letters += ["".join(sheet.extract_text().split()) for sheet in pdf.pages]
+        city.desk.post(url.replace("letters.pdf", "posted")).require_ok()
+    return letters
+
+
+def _check_closed_account(journey: Journey) -> None:
+    """`identity` and `notify` keep nothing readable of a closed account, and its bookings are cancelled."""
+    ledger, person = journey.city.ledger, journey.filer.person
+    pattern = "|".join((person.name, person.id_number, person.phone, person.email, person.street))
+    for service in ("identity", "notify"):
+        tables = ledger.query(service, "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")
+        search = " UNION ".join(f"SELECT '{table}' FROM {table} AS t WHERE t::text ~ %s" for (table,) in tables)  # noqa: S608 (our own tables)
+        found = ledger.query(service, search, *[pattern] * len(tables))
+        journey.record("clean.closed-account", not found, f"{service}: {found}")
+    if journey.booking and journey.applicant is person:
+        state = ledger.query("cases", "SELECT state FROM tickets WHERE id = %s", journey.booking)
+        journey.record("clean.closed-booking", state != [("booked",)], "the time is still booked")

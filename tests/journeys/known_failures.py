@@ -1,0 +1,158 @@
+"""The bugs that the journeys find today, as strict expected failures. Whoever fixes one deletes its row.
+
+A row expects its check to fail in every journey that has one value of each of its groups, and none of `unless`. If the
+check is made there and holds, the journey's test fails.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from tests.journeys.dimensions import Combination
+    from tests.journeys.model import Journey
+
+
+@dataclass(frozen=True)
+class KnownFailure:
+    """`when` has groups of values, separated by commas. `unless` is one group."""
+
+    mechanism: str
+    check: str
+    when: str
+    bug: str
+    unless: str = ""
+
+    def applies_to(self, combination: Combination) -> bool:
+        names = set(combination.names)
+        has_groups = all(names.intersection(group.split()) for group in self.when.split(","))
+        return has_groups and names.isdisjoint(self.unless.split())
+
+
+MECHANISMS = ("parties", "authorization", "tasks", "recipients", "personal data", "bookings")
+
+_COMPANY = "representative owner handler"
+_REQUEST = "correct recheck question"
+_GONE = "leaves closed"
+
+# fmt: off
+KNOWN_FAILURES: tuple[KnownFailure, ...] = (
+    # Issue 87
+    KnownFailure("parties", "next-step.file", f"{_COMPANY}, template",
+                 "A company may not file the template for companies."),
+    KnownFailure("parties", "identity.api", f"{_COMPANY}, imported",
+                 "The API has the company's credit code only if the form asks for it."),
+    KnownFailure("parties", "identity.result", f"{_COMPANY}, imported",
+                 "The permit names the employee."),
+    KnownFailure("parties", "identity.verify", f"{_COMPANY}, imported",
+                 "`/verify` names the employee."),
+    KnownFailure("parties", "identity.api", "renamed",
+                 "The API has the company's former name."),
+    KnownFailure("parties", "identity.staff-page", "renamed",
+                 "The officer reads the company's former name."),
+    KnownFailure("parties", "identity.result", "renamed, bundle approve question renew book",
+                 "The permit bears the company's former name."),
+    KnownFailure("parties", "identity.result", "renamed, correct, api",
+                 "The permit bears the former name after a correction without the form."),
+    KnownFailure("parties", "identity.verify", "renamed, bundle approve question renew book",
+                 "`/verify` has the company's former name."),
+    KnownFailure("parties", "identity.verify", "renamed, correct, api",
+                 "`/verify` has the former name after a correction without the form."),
+    KnownFailure("parties", "next-step.former-name", "written bundle, web app counter",
+                 "A renamed company's correction is refused for the name that the page has filled in."),
+    KnownFailure("parties", "next-step.former-name", "recheck, api",
+                 "A renamed company's form is refused as the API has returned it."),
+    KnownFailure("parties", "identity.verify", "outsider",
+                 "`/verify` names the stated company, and not the person who holds the result."),
+    KnownFailure("parties", "identity.warning", "outsider deregistered",
+                 "The officer is not warned of a stated or deregistered company."),
+    KnownFailure("parties", "identity.confirmation", "outsider deregistered",
+                 "One press approves for a stated or deregistered company."),
+    KnownFailure("parties", "identity.search-stated", "outsider",
+                 "A stated credit code does not find the case."),
+    KnownFailure("parties", "reached.stated-company", "outsider",
+                 "The company does not learn that somebody has applied in its name."),
+    KnownFailure("parties", "access.conflict-opens", "outsider",
+                 "An officer opens a case that states their own company."),
+    KnownFailure("parties", "access.conflict-lists", "outsider",
+                 "An officer lists a case that states their own company."),
+    KnownFailure("parties", "leak.result", f"{_COMPANY}, written imported bundle",
+                 "The company's permit states the employee's ID number."),
+    KnownFailure("parties", "leak.address", "representative handler, written bundle",
+                 "The company's form is filled in with the employee's home address.", unless="counter"),
+    KnownFailure("parties", "leak.letter", "representative handler, written bundle",
+                 "The company's letter goes to the employee's home.", unless="counter"),
+    KnownFailure("parties", "leak.scan", "representative handler",
+                 "A colleague opens the employee's ID scan."),
+    KnownFailure("parties", "leak.waiting-part", "representative handler",
+                 "A waiting part shows a colleague the employee's whole ID number."),
+    KnownFailure("parties", "leak.renewal-scan", "web app api",
+                 "A colleague's renewal has the leaver's ID scan."),
+
+    KnownFailure("authorization", "access.open", "family handler, bundle",
+                 "A mandate for a bundle does not open its parts."),
+    KnownFailure("authorization", "access.list", "family handler, bundle",
+                 "A mandate for a bundle does not list its parts."),
+    KnownFailure("authorization", "next-step.respond", f"family handler, bundle, {_REQUEST}",
+                 "Whoever has filed a bundle cannot correct a part or answer its question.", unless=_GONE),
+    KnownFailure("authorization", "tasks.home-shown", "family handler, bundle",
+                 "Whoever has filed a bundle does not see the tasks of its parts.", unless=_GONE),
+    KnownFailure("authorization", "access.conflict-lists", _COMPANY,
+                 "An officer lists their own company's cases."),
+    KnownFailure("authorization", "access.conflict-opens", f"{_COMPANY}, bundle",
+                 "An officer opens their own company's bundle."),
+
+    KnownFailure("tasks", "tasks.own-home-shown", _COMPANY,
+                 "A member's home page says that nothing waits."),
+    KnownFailure("tasks", "tasks.closing-shown", _COMPANY,
+                 "The closing page has none of the company's cases."),
+    KnownFailure("tasks", "tasks.sole-representative", "representative",
+                 "The representative closes their account without a word about the company."),
+    KnownFailure("tasks", "tasks.companies-shown", "handler, bundle",
+                 "The list of companies counts messages, and the handler has none.", unless=_GONE),
+    KnownFailure("tasks", "tasks.companies-gone", "representative owner written imported template leaves closed",
+                 "The list of companies counts unread messages, also after the task is done."),
+    KnownFailure("tasks", "tasks.bundle-shown", "question",
+                 "The bundle's page says that there is nothing to do, over an open question."),
+    KnownFailure("tasks", "tasks.progress-shown", "question",
+                 "The progress does not show an open question."),
+    KnownFailure("tasks", "tasks.partner-shown", "question",
+                 "The partner does not learn of an open question."),
+
+    KnownFailure("recipients", "reached.inbox", f"handler, bundle, {_REQUEST}",
+                 "The handler of a bundle gets no request about its parts."),
+    KnownFailure("recipients", "reached.inbox", "handler, bundle, approve refuse book",
+                 "The handler of a bundle gets no decision about its parts.", unless=_GONE),
+    KnownFailure("recipients", "reached.names-company", _COMPANY,
+                 "Messages do not name the company."),
+    KnownFailure("recipients", "reached.link", f"handler, {_REQUEST}",
+                 "A request's link lets a member of two companies guess which one it is about.", unless="bundle"),
+    KnownFailure("recipients", "reached.link", "handler, approve refuse renew book",
+                 "A decision's link lets a member of two companies guess.", unless=f"bundle {_GONE}"),
+    KnownFailure("recipients", "reached.call", "offline owner",
+                 "Somebody who cannot sign in is asked a question, and nobody calls them."),
+    KnownFailure("recipients", "reached.decision", "owner, imported template",
+                 "An owner who only uses the counter does not hear of the decision."),
+
+    KnownFailure("bookings", "next-step.check-in", _COMPANY,
+                 "A member's card does not find the company's booking."),
+    KnownFailure("bookings", "next-step.check-in", "family",
+                 "An agent's card does not find the booking that they have made.", unless=_GONE),
+)
+# fmt: on
+
+
+def list_expected(journey: Journey) -> list[KnownFailure]:
+    """A journey that has ended early has not made all checks, and nothing is expected of those."""
+    return [row for row in KNOWN_FAILURES if row.check in journey.checked and row.applies_to(journey.combination)]
+
+
+def list_unknown(journey: Journey) -> list[str]:
+    """Return the checks that have failed although no row expects it."""
+    expected = {row.check for row in list_expected(journey)}
+    return [check for check in journey.violations if check not in expected]
+
+
+def list_fixed(journey: Journey) -> list[KnownFailure]:
+    return [row for row in list_expected(journey) if row.check not in journey.violations]
