@@ -29,12 +29,12 @@ asks:
     action: {{title: Reason, choices: {{birth: Birth, other: Other}}}}
     base: {{title: Wage, kind: amount}}
     leave: {{title: Days, kind: number, if: {{action: birth}}}}
-    content: {{title: Total, kind: amount, product: [base, leave]}}
+    content: {{title: Total, kind: amount, product: [base, leave], if: {{action: birth}}}}
     elements: {{title: Explanation, if: {{base: {{from: 100}}}}}}
 result: {{name: 决定书, fields: [item]}}
 """
 LAST_ACCOUNT = "import('/static/app/device.js').then((device) => device.lastAccount())"
-ANSWERS = {"item": "chair", "action": "birth", "base": "150", "leave": 158, "elements": "overtime"}
+ANSWERS = {"item": "chair", "action": "birth", "base": "150.00", "leave": 158, "elements": "overtime"}
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -50,13 +50,13 @@ def published(onehall, platform, tmp_path_factory):
 
 def type_answers(page: Page) -> None:
     page.get_by_label("Goods").fill("chair")
-    expect(page.get_by_label("Days")).to_be_hidden()
+    expect(page.get_by_role("textbox", name="Days")).to_be_hidden()
     page.get_by_label("Birth").check()
-    page.get_by_label("Days").fill("158")
-    expect(page.get_by_label("Explanation")).to_be_hidden()
+    page.get_by_role("textbox", name="Days").fill("158")
+    expect(page.get_by_role("textbox", name="Explanation")).to_be_hidden()
     page.get_by_label("Wage").fill("150")
-    expect(page.get_by_label("Total")).to_contain_text("23700")
-    page.get_by_label("Explanation").fill("overtime")
+    expect(page.get_by_role("status", name="Total")).to_contain_text("23700")
+    page.get_by_role("textbox", name="Explanation").fill("overtime")
 
 
 def expect_saved(citizen, draft: str) -> None:

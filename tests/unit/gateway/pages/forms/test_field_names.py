@@ -125,6 +125,13 @@ def test_every_id_beside_questions_is_known() -> None:
     assert {name: ids[name] for name in unknown} == {}, "give it a hyphen, or add it to IDS"
 
 
+def test_no_template_names_an_answers_field_after_its_question() -> None:
+    by_question = re.compile(r"""(?:\b(?:name|id|for)=(?:"{{ )?|"#" ~ |"#{{ |ui\.\w+\(\s*)(?:field|cell)\.name\b""")
+    templates = {template for template, _ in parts_of_pages()}
+    wrong = [name for name in templates if by_question.search((GATEWAY / "templates" / name).read_text("utf-8"))]
+    assert wrong == [], "write html_name"
+
+
 def names_read_by(module: str, source: str) -> Iterator[str]:
     """Yield the names that a module looks up in `posted`, as literals or as constants."""
     name = r'("\w+"|[A-Z_]+\b)'
