@@ -4,20 +4,28 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from html.parser import HTMLParser
+from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin, urlsplit
 
 import httpx2
 import pytest
+from playwright.sync_api import Browser, Page, expect
 
 from chassis.util.chinese_scripts import to_traditional
+from gateway.i18n import LANGUAGES
 from onehall.local.platform import Platform
 from services.identity import demo
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password
-from tests.support.e2e.pages import base, browser
+from tests.support.checks.accessibility import WIDE
+from tests.support.e2e.filing import photo_of
+from tests.support.e2e.pages import QUICK, base, browser, follow, send, translate
+from tests.support.repository import ROOT
 from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import SLOW
 
 __all__ = ("base", "browser")
 
@@ -62,7 +70,10 @@ class Reading(HTMLParser):
 
 def is_untranslated(text: str, language: str) -> bool:
     for account in demo.ACCOUNTS:
-        text = text.replace(account.name, "")
+        text = text.replace(account.name, "").replace(f"{account.name[0]}**", "")
+    # A result can be downloaded in each language, which is named as in the switch.
+    for name in LANGUAGES.values():
+        text = text.replace(name, "")
     if language == "en":
         return bool(CHINESE.search(text))
     return to_traditional(text) != text
@@ -120,3 +131,77 @@ def test_all_that_the_home_page_links_to_is_translated(base: str, language: str)
             item = client.get(f"/api/v1{path}", headers={"Accept": "application/json"}).raise_for_status().json()
             found |= dict.fromkeys(untranslated_in_item(item, language), path)
     assert found == {}
+
+
+@contextmanager
+def english_window(browser: Browser, base: str) -> Iterator[Page]:
+    """Open a private window of an English browser, in which nobody has chosen a language."""
+    with closing(browser.new_context(base_url=base, viewport=WIDE, locale="en-GB", user_agent=QUICK)) as context:
+        context.set_default_timeout(SLOW * 1000)
+        yield context.new_page()
+
+
+def require_english(page: Page) -> None:
+    expect(page.locator("html")).to_have_attribute("lang", "en")
+    assert untranslated_in_page(page.content(), "en") == [], page.url
+
+
+def press(page: Page, words: str) -> None:
+    """Press a button or a link that begins with these words, and read the next page."""
+    name = re.compile(rf"^\s*{re.escape(words)}\b")
+    control = page.get_by_role("button", name=name).or_(page.get_by_role("link", name=name))
+    # A draft's first page changes its URL when it saves, which is no new page.
+    with page.expect_event("load"):
+        control.first.click()
+    require_english(page)
+
+
+@pytest.mark.slow
+def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path: Path) -> None:
+    tour = (ROOT / "README.md").read_text("utf-8").split("## Two minutes with it")[1].split("\n## ")[0]
+    first_page, sign_in_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
+    apply, as_citizen, as_officer, approve = re.findall('"([^"]+)"', " ".join(tour.split()))
+
+    with english_window(browser, base) as citizen, english_window(browser, base) as officer:
+        citizen.goto(first_page)
+        require_english(citizen)
+        service = citizen.get_by_role("heading", level=1).inner_text()
+        press(citizen, apply)
+        press(citizen, as_citizen)
+        citizen.get_by_label("Current address").fill("5 Xingfu Road")
+        citizen.get_by_label("Collect it at the hall").check()
+        press(citizen, "Continue")
+        for document in ("identity", "photo"):
+            box = citizen.locator(f"#document-{document}")
+            box.locator("[type=file]").first.set_input_files(photo_of(tmp_path, document))
+            expect(box.locator("a[download]")).to_be_visible()
+        require_english(citizen)
+        send(citizen)
+        require_english(citizen)
+        application = urlsplit(citizen.url).path
+
+        officer.goto(sign_in_page)
+        require_english(officer)
+        press(officer, as_officer)
+        follow(officer.locator(f'main a[href^="{application}"]').first)
+        require_english(officer)
+        press(officer, approve)
+
+        citizen.goto("/cases")
+        require_english(citizen)
+        follow(citizen.locator(f'main a[href^="{application}"]').first)
+        require_english(citizen)
+        expect(citizen.get_by_role("heading", level=1)).to_contain_text(service)
+        citizen.get_by_text("What has happened so far").click()
+        history = citizen.locator(".oh-timeline__event")
+        for event in ("case.submitted", "case.accepted"):
+            expect(history.filter(has_text=translate.word("happened", event))).to_be_visible()
+        press(citizen, "See your certificate")
+        before, after = map(re.escape, translate("result.qr-alt", code="|").split("|"))
+        code = re.findall(f'aria-label="{before}([^"]+){after}"', citizen.content())[0]
+
+    with english_window(browser, base) as anybody:
+        anybody.goto("/verify")
+        anybody.get_by_label(translate("result.code")).fill(code)
+        press(anybody, "Check")
+        expect(anybody.get_by_text(translate("verify.is-valid"))).to_be_visible()
