@@ -146,7 +146,8 @@ class Handler(Applicant):
     has_agent = True
 
     def arrive(self, journey: Journey) -> list[Agent]:
-        city, items = journey.city, (journey.item.code,)
+        city = journey.city
+        items = (journey.item.code,)
         accountant = _register(journey)
         journey.representative = city.confirm_company(Company.new(), _register(journey))
         other_client = city.confirm_company(Company.new(), _register(journey))

@@ -17,7 +17,8 @@ from tests.support.servers.processes import wait_until
 ID_CARD = "card"
 """The code of the document with the filer's own ID card."""
 INSPECTION = "inspect"
-INSPECTED_PREMISES, OTHER_PREMISES = "梧桐巷5号", "建设路99号"
+INSPECTED_PREMISES = "梧桐巷5号"
+OTHER_PREMISES = "建设路99号"
 
 
 @dataclass(frozen=True)

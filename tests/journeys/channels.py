@@ -29,6 +29,25 @@ def _scan(agent: Agent, document: str) -> Upload:
     return (agent.person.scan if document == ID_CARD else "document.jpg"), _JPEG
 
 
+class Application:
+    """What somebody has at hand while they go through the pages of an application."""
+
+    def __init__(self, journey: Journey, agent: Agent, browser: Browser) -> None:
+        self.agent = agent
+        self.browser = browser
+        self.documents = journey.item.documents
+        self.uploaded: set[str] = set()
+        self.answers: dict[str, str] = {}
+        self.empty_lists: set[str] = set()
+        for name, answer in journey.combination.service.answers(journey, agent).items():
+            if isinstance(answer, list):
+                (row,) = answer
+                self.answers |= row
+                self.empty_lists.add(name)
+            else:
+                self.answers[name] = answer
+
+
 class Channel(Value):
     recorded_as: str
     """What the history of a case calls this channel."""
@@ -78,49 +97,36 @@ class Pages(Channel):
 
     def file(self, journey: Journey, agent: Agent) -> str:
         browser = self.browser(journey, agent)
-        return self.fill_in(journey, agent, browser, self.begin(journey, browser))
+        return self.fill_in(Application(journey, agent, browser), self.begin(journey, browser))
 
-    def fill_in(self, journey: Journey, agent: Agent, browser: Browser, page: Page) -> str:
+    def fill_in(self, application: Application, page: Page) -> str:
         """Go through the pages of an application, in whatever order they come, until it is filed."""
-        answers = journey.combination.service.answers(journey, agent)
-        rows = {name: answers.pop(name)[0] for name, value in list(answers.items()) if isinstance(value, list)}
-        for row in rows.values():
-            answers |= row
-        uploaded: set[str] = set()
         for _ in range(_MAX_PAGES):
             if page.status not in (200, 422):
                 break
             if filed := _FILED.search(page.path):
                 return filed[1]
-            page = self.turn_page(journey, agent, browser, page, answers, rows, uploaded)
+            page = self.turn_page(application, page)
         raise DeadEnd(f"the application is not filed: {page}")
 
-    def turn_page(
-        self,
-        journey: Journey,
-        agent: Agent,
-        browser: Browser,
-        page: Page,
-        answers: dict[str, str],
-        rows: dict[str, Any],
-        uploaded: set[str],
-    ) -> Page:
-        """Type what the page asks for, and press one button. `rows` are the lists that still need their row."""
+    def turn_page(self, application: Application, page: Page) -> Page:
+        """Type what the page asks for, and press one button."""
+        browser = application.browser
         form = next((form for form in page.forms if _APPLICATION.search(form.path)), None)
         if form is None:
             raise DeadEnd(f"the page has no application form: {page}")
-        typed = form.fill_gaps(answers)
+        typed = form.fill_gaps(application.answers)
         for name, value, url in form.buttons:
             group = value.partition("-")[0]
-            if name == "_add_row" and group in rows:
-                del rows[group]
+            if name == "_add_row" and group in application.empty_lists:
+                application.empty_lists.remove(group)
                 return browser.post(url or form.action, form.values | typed | {name: value})
-            if answers.get(name.rpartition("-")[2]) == value:
+            if application.answers.get(name.rpartition("-")[2]) == value:
                 typed[name] = value
         files = {}
-        for name in set(form.uploads) - uploaded:
-            files[name] = _scan(agent, name.removeprefix("_file."))
-            uploaded.add(name)
+        for name in set(form.uploads) - application.uploaded:
+            files[name] = _scan(application.agent, name.removeprefix("_file."))
+            application.uploaded.add(name)
         if "seen" in form.fields:
             typed["seen"] = form.fields["seen"]
         if any(name == "wish" for name, _, _ in form.buttons):
@@ -181,16 +187,18 @@ class Web(Pages):
             return self.file(journey, agent)
         browser = self.browser(journey, agent)
         form = browser.open(f"{self.base}/certificates/{journey.number}-1").form("/renew")
-        return self.fill_in(journey, agent, browser, browser.submit(form))
+        return self.fill_in(Application(journey, agent, browser), browser.submit(form))
 
 
 class App(Web):
     name = recorded_as = "app"
-    base, start = "/app", "/app/login"
+    base = "/app"
+    start = "/app/login"
 
 
 class Counter(Pages):
-    name, recorded_as = "counter", "hall"
+    name = "counter"
+    recorded_as = "hall"
     base = "/hall/visit"
 
     def browser(self, journey: Journey, agent: Agent) -> Browser:
@@ -210,7 +218,8 @@ class Counter(Pages):
 
 class Kiosk(Pages):
     name = recorded_as = "kiosk"
-    base, home = "/kiosk", "/cases"
+    base = "/kiosk"
+    home = "/cases"
     shows_progress_code = False
 
     def sign_in(self, journey: Journey, agent: Agent) -> Browser:
@@ -220,27 +229,19 @@ class Kiosk(Pages):
         kiosk.open("/kiosk/wait")
         return kiosk
 
-    def turn_page(
-        self,
-        journey: Journey,
-        agent: Agent,
-        browser: Browser,
-        page: Page,
-        answers: dict[str, str],
-        rows: dict[str, Any],
-        uploaded: set[str],
-    ) -> Page:
+    def turn_page(self, application: Application, page: Page) -> Page:
+        browser = application.browser
         if page.path.endswith("/check"):
             # A kiosk skips optional questions, and its last page links to them.
             for name in ("company_name", "credit_code"):
                 link = next((url for url in page.links if f"/questions/{name.replace('_', '-')}" in url), None)
-                if link and name in answers:
+                if link and name in application.answers:
                     form = browser.open(link).form(name.replace("_", "-"))
-                    return browser.submit(form, {name: answers.pop(name)})
-            for document in set(journey.item.documents) - uploaded:
-                self.attach(browser, page, document, _scan(agent, document))
-                uploaded.add(document)
-        return super().turn_page(journey, agent, browser, page, answers, rows, uploaded)
+                    return browser.submit(form, {name: application.answers.pop(name)})
+            for document in set(application.documents) - application.uploaded:
+                self.attach(browser, page, document, _scan(application.agent, document))
+                application.uploaded.add(document)
+        return super().turn_page(application, page)
 
     def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
         """Photograph the document with a phone, whose page gets the ticket from the kiosk's QR code."""
@@ -262,13 +263,15 @@ def _search(pattern: str, page: Page) -> re.Match[str]:
 class Client(Channel):
     """A first-party client of the API."""
 
-    name, recorded_as = "api", "web"
+    name = "api"
+    recorded_as = "web"
 
     def api(self, journey: Journey, agent: Agent) -> Api:
         return journey.city.api(agent)
 
     def file(self, journey: Journey, agent: Agent) -> str:
-        api, item = self.api(journey, agent), journey.item
+        api = self.api(journey, agent)
+        item = journey.item
         known = api.read(f"/items/{item.code}/known-answers")["answers"]
         form = {name: value for name, value in _form(journey, agent).items() if name not in known}
         draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
@@ -314,7 +317,8 @@ class Partner(Client):
         return journey.city.partner_api
 
     def file(self, journey: Journey, agent: Agent) -> str:
-        api, item = self.api(journey, agent), journey.item
+        api = self.api(journey, agent)
+        item = journey.item
         form = _form(journey, agent)
         draft = api.send("/drafts", {"item": item.code, "form": form})["id"]
         documents = [api.upload(f"/drafts/{draft}", code, _scan(agent, code)) for code in item.documents]
@@ -337,5 +341,6 @@ class Partner(Client):
         return "partners file no bundles" if combination.service.is_bundle else None
 
 
-WEB, COUNTER = Web(), Counter()
+WEB = Web()
+COUNTER = Counter()
 CHANNELS = (WEB, App(), Client(), COUNTER, Kiosk(), Partner())

@@ -40,7 +40,9 @@ from tests.support.servers.processes import wait_until
 
 T = TypeVar("T")
 
-REGION, DEPARTMENT, HALL = "330102", "market-regulation", "linjiang"
+REGION = "330102"
+DEPARTMENT = "market-regulation"
+HALL = "linjiang"
 PARTNER = "yunchuan-bank"
 PASSWORD = "qing shan lv shui 88"
 SECRET = "the secret of every client of the journeys"

@@ -52,7 +52,8 @@ def _inspect(journey: Journey) -> None:
 
 def _approve_on_page(journey: Journey) -> None:
     """One press approves, unless the applicant is in doubt. API clients are not asked to confirm."""
-    staff, url = journey.city.staff_api, f"/cases/{journey.number}"
+    staff = journey.city.staff_api
+    url = f"/cases/{journey.number}"
     press = {"action": "approve", "_version": staff.read(url)["sequence"]}
     page = journey.city.desk.post(f"{url}/actions", press)
     is_approved = staff.read(url)["status"] == "closed"
@@ -66,7 +67,8 @@ def _approve_on_page(journey: Journey) -> None:
 
 def _send_correction(journey: Journey, agent: Agent, changes: dict[str, str], document: str = "") -> None:
     """A company that was renamed need not type its new name. If it has to, the journey goes on with that."""
-    channel, company = journey.combination.channel, journey.company
+    channel = journey.combination.channel
+    company = journey.company
     is_renamed = company is not None and company.is_renamed
     refusal = None
     try:

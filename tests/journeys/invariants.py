@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import json
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -64,7 +65,8 @@ def api_names_the_applicant(journey: Journey) -> None:
 
 @after("change", is_eventual=True)
 def staff_find_the_applicant(journey: Journey) -> None:
-    desk, applicant = journey.city.desk, journey.applicant
+    desk = journey.city.desk
+    applicant = journey.applicant
     page = desk.open(f"/cases/{journey.number}")
     journey.record("identity.staff-page", applicant.name in page.text, page)
     if journey.doubt:
@@ -86,7 +88,8 @@ def staff_find_the_applicant(journey: Journey) -> None:
 def results_name_the_applicant(journey: Journey) -> None:
     if not journey.is_approved:
         return
-    staff, name = journey.city.staff_api, journey.applicant.name
+    staff = journey.city.staff_api
+    name = journey.applicant.name
     for number in journey.numbers:
         result = staff.read(f"/cases/{number}/result/details")
         verified = str(staff.read(f"/verify/{result['code']}"))
@@ -279,7 +282,8 @@ def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object
 
 @after("file")
 def colleagues_see_nothing_private(journey: Journey) -> None:
-    colleague, filer = journey.colleague, journey.filer.person
+    colleague = journey.colleague
+    filer = journey.filer.person
     if colleague is None:
         return
     api = journey.city.api(colleague)
@@ -315,9 +319,11 @@ def _id_scans(journey: Journey, number: str) -> list[dict[str, Any]]:
 def check_what_is_left(city: City, journeys: Sequence[Journey]) -> None:
     letters = _print_letters(city)
     sent = [f"{mail.subject}\n{mail.text}" for mail in mails(city.platform.state)]
-    events = "\n".join(
-        row[0] for service in topology.publishers() for row in city.ledger.query(service, "SELECT body FROM outbox")
-    )
+    bodies = [
+        row[0] for source in topology.publishers() for row in city.ledger.query(source, "SELECT body FROM outbox")
+    ]
+    # JSON may have Chinese names as escapes.
+    events = str([json.loads(body) for body in bodies])
     dead_letters = city.ledger.dead_letters()
     for journey in journeys:
         person = journey.filer.person
@@ -349,7 +355,8 @@ def _print_letters(city: City) -> list[str]:
 
 def _check_closed_account(journey: Journey) -> None:
     """`identity` and `notify` keep nothing readable of a closed account, and its bookings are cancelled."""
-    ledger, person = journey.city.ledger, journey.filer.person
+    ledger = journey.city.ledger
+    person = journey.filer.person
     pattern = "|".join((person.name, person.id_number, person.phone, person.email, person.street))
     for service in ("identity", "notify"):
         tables = ledger.query(service, "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")

@@ -38,20 +38,20 @@ _GONE = "leaves closed"
 
 # fmt: off
 KNOWN_FAILURES: tuple[KnownFailure, ...] = (
-    # Issue 87
+    # Issue 87. Companies cannot file the template yet, so its other rows wait behind the first one.
     KnownFailure("parties", "next-step.file", f"{_COMPANY}, template",
                  "A company may not file the template for companies."),
     KnownFailure("parties", "identity.api", f"{_COMPANY}, imported",
                  "The API has the company's credit code only if the form asks for it."),
     KnownFailure("parties", "identity.result", f"{_COMPANY}, imported",
                  "The permit names the employee."),
-    KnownFailure("parties", "identity.verify", f"{_COMPANY}, imported",
+    KnownFailure("parties", "identity.verify", f"{_COMPANY}, imported template",
                  "`/verify` names the employee."),
     KnownFailure("parties", "identity.api", "renamed",
                  "The API has the company's former name."),
     KnownFailure("parties", "identity.staff-page", "renamed",
                  "The officer reads the company's former name."),
-    KnownFailure("parties", "identity.result", "renamed, bundle approve question renew book",
+    KnownFailure("parties", "identity.result", "renamed, template bundle approve question renew book",
                  "The permit bears the company's former name."),
     KnownFailure("parties", "identity.result", "renamed, correct, api",
                  "The permit bears the former name after a correction without the form."),

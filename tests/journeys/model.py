@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from tests.journeys.city import City
     from tests.journeys.dimensions import Combination
 
-CORRECTION, QUESTION = "correct", "question"
+CORRECTION = "correct"
+QUESTION = "question"
 """The kinds of task that a journey brings about, as the product names them."""
 
 _SERIALS = itertools.count(1_000)
@@ -50,7 +51,8 @@ class Person:
         serial = next(_SERIALS)
         # The fake population register accepts any name with this year of birth.
         id_number = new_id_number(date(1891, 1, 1) + timedelta(days=serial % 365))
-        name, street = f"沈{_unique_word(serial)}", f"陈家巷{serial}号"
+        name = f"沈{_unique_word(serial)}"
+        street = f"陈家巷{serial}号"
         return cls(name, username or f"user{serial}", id_number, f"1391{serial:07}", street, role, is_verified)
 
     @property

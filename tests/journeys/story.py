@@ -24,7 +24,8 @@ def travel(city: City, combinations: Sequence[Combination]) -> list[Journey]:
     journeys = [Journey(city, combination) for combination in combinations]
     for step, take in _STORY.items():
         for journey in _under_way(journeys):
-            journey.step, journey.news = step, ""
+            journey.step = step
+            journey.news = ""
             with _watching(journey):
                 _take_step(journey, take)
         city.settle()
@@ -87,7 +88,8 @@ def _check(journey: Journey, invariant: Invariant, deadline: float) -> None:
 
 def _arrive(journey: Journey) -> None:
     combination = journey.combination
-    city, service = journey.city, combination.service
+    city = journey.city
+    service = combination.service
     if combination.change.needs_own_item:
         journey.item = service.publish(city)
     else:
@@ -99,7 +101,8 @@ def _arrive(journey: Journey) -> None:
 
 
 def _file(journey: Journey) -> None:
-    staff, channel = journey.city.staff_api, journey.combination.channel
+    staff = journey.city.staff_api
+    channel = journey.combination.channel
     journey.number = channel.file(journey, journey.filer)
     if journey.item.parts:
         journey.joint = journey.number
