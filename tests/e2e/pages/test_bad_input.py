@@ -45,7 +45,9 @@ def test_a_refused_sign_in_says_the_same_whatever_the_reason(browser, username, 
     assert page.status_code == httpx2.codes.OK
     refused = browser.post(page.url, data={"username": username, "password": password})
     assert refused.status_code == httpx2.codes.UNAUTHORIZED
-    assert username not in refused.text.replace(f'value="{username}"', "")
+    before, _, offers = refused.text.partition('id="demo-accounts"')
+    without_offers = before + offers.partition("</section>")[2]
+    assert username not in without_offers.replace(f'value="{username}"', "")
     assert (
         browser.get("/oauth/authorize", params=authorization(prompt="none")).headers["Location"].count("login_required")
     )

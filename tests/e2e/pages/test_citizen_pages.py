@@ -158,7 +158,7 @@ def test_a_wrong_password_says_the_same_for_everybody(browser, base):
             page.goto("/login?next=%2Fcases")
             sign_in(page, username, "wrong")
             expect(page.get_by_role("alert").get_by_role("link")).to_have_text(translate("sign-in.refused"))
-            contents.append(page.content().replace(f'value="{username}"', ""))
+            contents.append(page.content().replace(f'type="text" value="{username}"', ""))
     assert contents[0] == contents[1]
 
 
