@@ -15,7 +15,7 @@ from gateway.catalogue_cache import ItemSearch
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
 from gateway.web.edit_conflicts import revision_in
-from gateway.web.item_choices import item_choices
+from gateway.web.item_choices import ItemChoices, item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, TextChanged
@@ -94,19 +94,19 @@ def _require_line(hall: Entry, letter: str) -> Entry:
 async def _render_services(
     editor: Editor, hall: Entry, line: Entry, chosen: list[str], status: int = 200, fault: str = ""
 ) -> Response:
-    choices = await item_choices(editor.page, ItemSearch(), *chosen)
-    # a code that the catalogue does not know stays until somebody unticks it
-    options = {code: code for code in chosen} | choices.labels
+    choices = await _list_choices(editor.page, chosen)
     return editor.render(
-        "city/line_services.html",
-        status,
-        hall=hall,
-        line=line,
-        choices=choices,
-        options=options,
-        chosen=chosen,
-        fault=fault,
+        "city/line_services.html", status, hall=hall, line=line, choices=choices, chosen=chosen, fault=fault
     )
+
+
+async def _list_choices(page: Page, chosen: list[str]) -> ItemChoices:
+    """Return the line's services, or those that a search finds. Both at once would be a third RPC."""
+    if not chosen or "find" in page.request.query_params:
+        return await item_choices(page, ItemSearch())
+    names = await page.items.names(chosen)
+    # A code that the catalogue does not know stays until somebody unticks it.
+    return ItemChoices({code: page.translate.pick(names.get(code, code)) for code in chosen}, "", has_more=True)
 
 
 async def _load(page: Page, code: str) -> tuple[Editor, Entry]:

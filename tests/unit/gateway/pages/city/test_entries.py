@@ -236,6 +236,7 @@ def test_the_services_of_a_line_are_chosen_by_name_and_stay_when_the_line_is_sav
     operator, path = Operator(), "halls/east/lines"
     dogs = {"code": "dog-licence", "name": {"zh-Hans": "养犬登记"}, "region": "330102"}
     operator.rpc.answers["cases.list_items"] = {"items": [dogs]}
+    operator.rpc.answers["cases.get_names"] = {"items": {"dog-licence": dogs["name"]}}
     typed = {
         "revision": "1",
         "edited": "",
@@ -252,3 +253,10 @@ def test_the_services_of_a_line_are_chosen_by_name_and_stay_when_the_line_is_sav
     assert operator.last("halls")["lines"][0]["items"] == ["dog-licence"]
     assert '<input type="hidden" name="items" value="dog-licence">' in operator.get(path)
     assert operator.post(f"{path}/B", {"revision": "3"}).status_code == 404
+
+    # the page has one call for names: for the chosen services, or for those that a search finds
+    operator.rpc.answers["cases.list_items"] = {"items": []}
+    named = len(operator.rpc.of("cases.get_names"))
+    assert re.search(r'value="dog-licence" checked>\s*<label[^>]*>养犬登记', operator.get(f"{path}/A"))
+    assert '<input type="hidden" name="items" value="dog-licence">' in operator.get(f"{path}/A?find=cats")
+    assert len(operator.rpc.of("cases.get_names")) == named + 1
