@@ -60,7 +60,7 @@ chaos: setup-chaos ## run the chaos and deployment tests: killed processes and w
 	@$(BIN)/python -m pytest tests/chaos tests/installed tests/compose tests/kubernetes -m "long or not long" -v $(ARGS); \
 	code=$$?; $(if $(ARGS),,$(SEARCH) || code=$$?;) exit $$code
 
-check: setup-check ## format, lint, types, import contracts, undeclared imports, stale names, version skew, deployment files
+check: setup-check ## format, lint, types, import contracts, undeclared imports, stale names, version skew, templates, deployment files
 	@$(BIN)/ruff format --check .
 	@$(BIN)/ruff check .
 	@$(BIN)/python -m tests.node.lint
@@ -69,6 +69,7 @@ check: setup-check ## format, lint, types, import contracts, undeclared imports,
 	@$(BIN)/python -m deploy.check.imports
 	@$(BIN)/python -m deploy.check.references
 	@$(BIN)/python -m deploy.check.version_skew
+	@$(BIN)/python -m deploy.check.templates
 	@$(BIN)/python -m deploy.check
 
 bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the README; start: only the start and the idle platform; rules, platform, scale, guides, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
