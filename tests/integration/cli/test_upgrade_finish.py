@@ -30,6 +30,8 @@ NEW_FEATURES = [
     "result: {name: 决定书, asks: {months: {title: 月数, kind: number}, paid: {title: 金额, product: [months, 50]}}}",
     "steps: [初审, {name: 公示, min_days: 5}]",
     "asks: {证件: {passport: {title: 护照, identifies: true}}}",
+    "asks: {户籍: {home: {title: 户籍, reworded: {户籍情况: 户籍}}}}",
+    "situations: [{code: first, name: 新办}, {code: again, name: 补领}]\nsituations_reworded: {补办: 补领}",
     "steps: [初审, {name: 复审, another_officer: true}]",
 ]
 SITUATION = (

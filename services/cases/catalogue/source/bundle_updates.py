@@ -44,7 +44,7 @@ def list_missed_changes(session: Session) -> list[ItemError]:
     errors: list[ItemError] = []
     for code, bundle in store.load_open_bundles(session).items():
         changes = find_changes(store.load_as_last_offered(session, code), _load_parts(session, bundle))
-        errors += find_outdated(bundle, bundle, changes)
+        errors += find_outdated(bundle, bundle, changes, "part-question-missed")
     return errors
 
 

@@ -29,7 +29,9 @@ def find_changes(before: Mapping[str, Description], after: Mapping[str, Descript
     return changes
 
 
-def find_outdated(before: Description, after: Description, changes: Changes) -> Iterator[ItemError]:
+def find_outdated(
+    before: Description, after: Description, changes: Changes, message: str = "part-question-changed"
+) -> Iterator[ItemError]:
     """Yield an error for each of the changes that the bundle does not follow in its version `after`."""
     old_parts = {part.item: part for part in parts_of(before)}
     new_parts = {part.item: part for part in parts_of(after)}
@@ -50,7 +52,7 @@ def find_outdated(before: Description, after: Description, changes: Changes) -> 
         else:
             is_outdated = has_new_meaning(asked, new)
         if is_outdated:
-            yield item_error(after["code"], "$.parts", "part-question-changed", part=code, title=dict(new.title))
+            yield item_error(after["code"], "$.parts", message, part=code, title=dict(new.title))
 
 
 def _list_users(bundle: Description, joint: str) -> set[tuple[str, str]]:

@@ -379,6 +379,21 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
             " declare at the question that it is only reworded"
         ),
     ),
+    "part-question-missed": (
+        (
+            "{part} 的问题“{title}”意思变了，这里却还是原来的问法。请在编辑器里打开这个“一件事”，"
+            "点击“按各事项的最新内容更新申请表”，再提交审核。“一件事”自己写的问题，请直接修改"
+        ),
+        (
+            "{part} 的問題「{title}」意思變了，這裡卻還是原來的問法。請在編輯器裡開啟這個「一件事」，"
+            "點選「按各事項的最新內容更新申請表」，再提交審核。「一件事」自己寫的問題，請直接修改"
+        ),
+        (
+            "“{title}” has a new meaning in {part}, but the bundle asks it as before. Open the bundle in the editor,"
+            " press “Update the form from the parts” and submit it. If the bundle words the question itself, change"
+            " it there"
+        ),
+    ),
     "part-fixed-changed": (
         "{part} 的问题“{title}”意思变了，这里却还是原来的固定答案。请同时修改或删除这个固定答案（fixed）",
         "{part} 的問題「{title}」意思變了，這裡卻還是原來的固定答案。請同時修改或刪除這個固定答案（fixed）",

@@ -10,6 +10,7 @@ from typing import Final
 
 from onehall.contracts.questions import Form
 from onehall.contracts.responses.item_editing import Source
+from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.decompiler import lift_questions
@@ -35,7 +36,11 @@ def with_proposal(tx: Transaction, source: Source) -> Source:
     if not is_bundle:
         return source
     parts = load_parts(tx, source)
-    return joint_proposal.complete(source, parts, find_changes(load_published(tx, parts), parts))
+    changed = {*find_changes(load_published(tx, parts), parts)}
+    # releases up to 0.5 let a part change without its bundle
+    for code in split_by_region(source):
+        changed.update(find_changes(catalogue_store.load_as_last_offered(tx.session, code), parts))
+    return joint_proposal.complete(source, parts, changed)
 
 
 def with_new_wording(tx: Transaction, source: Source) -> Source:

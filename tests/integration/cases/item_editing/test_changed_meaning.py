@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from chassis.util import clock
+from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ItemVersionOutdated
 from services.cases.catalogue import cache, store, withdrawal
@@ -300,14 +301,33 @@ def test_a_fixed_answer_gets_no_new_meaning(city):
     assert city.review(city.rent, "submit") == "draft"
 
 
-def test_a_bundle_that_an_earlier_release_left_behind_is_found(city):
+@pytest.mark.parametrize("question", ["of one part", "shared", "own"])
+def test_a_bundle_that_an_earlier_release_left_behind_is_repaired_as_the_warning_says(city, question):
+    def list_warnings():
+        with city.replica.database.transaction() as session:
+            return [error.reason for error in bundle_updates.list_missed_changes(session) if error.item == city.bundle]
+
     city.publish(city.rent, paid=MONTHS)
-    city.publish(city.fare, home=HOME)
-    city.publish_bundle()
-    changed = city.source(city.rent) | {"asks": {"情况": {"paid": YEARS}}}
+    city.publish(city.fare, **({"paid": MONTHS} if question == "shared" else {"home": HOME}))
+    city.publish_bundle(**({"asks": {"社保": {"paid": MONTHS}}} if question == "own" else {}))
+    changed = city.source(city.rent) | {"asks": {"情况": {"paid": MONTHS | {"title": "累计缴费时间"}}}}
     with city.replica.database.transaction() as session:
         publishing.apply(session, publishing.plan_edits(session, [changed]), clock.now())
-        assert [error.item for error in bundle_updates.list_missed_changes(session)] == [city.bundle]
+    button = CATALOGUES["en"]("bundle.renew")
+    assert button in list_warnings()[0]
+    if question == "own":
+        city.edit(city.bundle, "paid", {"title": "累计缴费时间"})
+    else:
+        client = staff_client(city.replica, "civil-affairs")
+        url = f"/department/items/{city.bundle}/parts"
+        page = client.get(url).text
+        (action,) = re.findall(r'value="([^"]*:renew)"', page)
+        assert client.post(url, data=PageForm(page, "editor").fields | {"do": action}, headers=HEADERS).is_redirect
+    city.review(city.bundle, "submit", "approve")
+    assert title(city.asked_for(city.rent, "paid")) == "累计缴费时间（月）"
+    if question == "shared":
+        assert title(city.asked_for(city.fare, "paid")) == "已缴社保时间（月）"
+    assert list_warnings() == []
 
 
 def test_a_bundle_follows_the_situations_of_a_second_import(city):
