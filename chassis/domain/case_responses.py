@@ -401,3 +401,4 @@ class DraftFile(TypedDict):
     existing: Sequence[dict[str, Any]]
     repeats: list[dict[str, Any]]
     may_accept: bool
+    needs_verified_identity: NotRequired[bool]

@@ -197,6 +197,8 @@ class Visitor:
     describes the members."""
     companies: tuple[dict[str, Any], ...] = ()
     """The first 20 of the visitor's companies, beginning with those that have invited them."""
+    is_verified: bool | None = None
+    """Whether the visitor's identity is verified, or `None` if that is unknown."""
 
     @property
     def memberships(self) -> list[dict[str, Any]]:
@@ -233,6 +235,8 @@ class ActiveMandate:
     item_name: dict[str, str] | None = None
     colleagues: dict[str, str] = field(default_factory=dict)
     """The names of a company's present and former members, by their subjects."""
+    is_verified: bool | None = None
+    """Whether the represented person's identity is verified. A company has `None`."""
 
 
 class WebSessions:
@@ -275,7 +279,16 @@ class WebSessions:
         actor = await self._tokens.actor_of(session["access_token"])
         about = (session["name"], actor, session["locale"], session["language_chosen"])
         more = (session["unreachable"], session["age"], session["large_text"], session["username"])
-        return Visitor(secret, *about, *more, known=tuple(session["family"]), companies=tuple(session["companies"]))
+        # Version skew with 0.5: its `identity` sends no `is_verified`.
+        is_verified = session.get("is_verified")
+        return Visitor(
+            secret,
+            *about,
+            *more,
+            known=tuple(session["family"]),
+            companies=tuple(session["companies"]),
+            is_verified=is_verified,
+        )
 
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:
         """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise
@@ -290,7 +303,13 @@ class WebSessions:
             self._acting.forget(key)
             raise NotFound("mandate") from None
         return ActiveMandate(
-            mandate, found["name"], actor, found["item"], found["number"], colleagues=found.get("helpers", {})
+            mandate,
+            found["name"],
+            actor,
+            found["item"],
+            found["number"],
+            colleagues=found.get("helpers", {}),
+            is_verified=found.get("is_verified"),
         )
 
     async def begin(self, client: str, tokens: dict[str, Any], previous: str | None) -> str:
@@ -342,6 +361,7 @@ class Visits:
             None,
             known=tuple(visit.get("family", ())),
             companies=tuple(visit.get("companies", ())),
+            is_verified=visit.get("is_verified"),
         )
 
     def forget(self, secret: str) -> None:

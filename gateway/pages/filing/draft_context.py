@@ -20,7 +20,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.prefill import source_of
 from gateway.web.edit_conflicts import checksums_of
 from gateway.web.page import Page
-from onehall.contracts.errors import Fault, ItemNotOnline, NotFound
+from onehall.contracts.errors import VERIFIED_APPLICANT, VERIFIED_IDENTITY, Fault, ItemNotOnline, NotFound, NotPermitted
 from onehall.contracts.questions import Form
 
 NOT_BEGUN, UNDER_WAY, DONE, WRONG, OPTIONAL, READY = "not-begun", "under-way", "done", "wrong", "optional", "ready"
@@ -225,11 +225,26 @@ class DraftContext:
 
 
 async def open_draft(page: Page, draft: str) -> DraftContext:
-    """Return the draft for one of its pages. Raise `ItemNotOnline` if it can no longer be filed."""
+    """Return the draft for one of its pages. Raise `ItemNotOnline` if it can no longer be filed, and
+    `NotPermitted` if somebody must be verified first."""
     found = await page.call(cases.get_draft, draft)
     if found["draft"].get("is_withdrawn"):
         raise ItemNotOnline(found["draft"]["item"])
+    # what was just posted has been saved or must be shown again, so the next page says it
+    if found.get("needs_verified_identity") and page.request.method == "GET":
+        _require_verified(page)
     return DraftContext(page, found)
+
+
+def _require_verified(page: Page) -> None:
+    """Raise what the filing would raise in the end. The session knows enough for that, so this costs no RPC."""
+    visitor = page.signed_in
+    applicant = page.acting or visitor
+    is_represented = page.acting is not None or page.actor.is_absent
+    if is_represented and applicant.is_verified is False:
+        raise NotPermitted("submit_case", VERIFIED_APPLICANT)
+    if visitor.is_verified is False:
+        raise NotPermitted("submit_case", VERIFIED_IDENTITY)
 
 
 def draft_url(page: Page, draft: str) -> str:

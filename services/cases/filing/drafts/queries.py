@@ -14,6 +14,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log, draft_access
 from services.cases.core.duplicate_claims.queries import list_typed
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.declarations.domain import described
@@ -91,6 +92,8 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "existing": list_existing(tx, item) if tx.actor.channel == COUNTER else [],
         "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
         "may_accept": roles.is_clerk_at_counter(tx.actor) and _can_accept_at_counter(tx, item),
+        "needs_verified_identity": item.code in tx.catalogue
+        and is_required(tx.catalogue, item.code, tx.verified_identity),
     }
 
 

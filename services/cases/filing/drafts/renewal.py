@@ -17,6 +17,7 @@ from services.cases.catalogue.question_meaning import asks_the_same, carry_answe
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import CLEAN, documents_of
 from services.cases.documents.attachments.views import to_check_view
@@ -44,7 +45,7 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     has ended without an approval, or its certificate was revoked.
 
     `account` is the response of `identity.get_known_facts`. Raise `NotFound`, `ActionNotAllowed` if the certificate may
-    not be renewed today, `ItemNotOnline` or `TooManyDrafts`.
+    not be renewed today, `ItemNotOnline`, `TooManyDrafts`, or the errors of `require_verified`.
     """
     result, content = require_own(tx, number)
     _require_renewable(tx, result)
@@ -54,6 +55,7 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     draft, filed = _draft_of(tx, result)
     if filed is not None:
         return {"draft": None, "case": filed.number, "files": []}
+    require_verified(tx, offered.code, account)
     if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
         return {"draft": draft, "case": None, "files": []}
     answered = cases.load_form(tx.session, result.number)

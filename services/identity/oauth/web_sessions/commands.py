@@ -85,6 +85,7 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
         "username": row.username if row.roles else None,
         "locale": row.locale,
         "language_chosen": row.language_chosen,
+        "is_verified": row.is_verified,
         "large_text": row.large_text,
         "unreachable": _masked_mail(provider.tx, row.subject) if row.is_unreachable else None,
         "roles": list(usable(row.roles, row.paused_roles)),

@@ -20,6 +20,7 @@ from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from services.identity.authentication.counter_presence.domain import (
     AUTHORITY,
     CLERK,
+    ID_NUMBER,
     TOKEN_TYPE,
     mask_name,
     require_clerk,
@@ -38,6 +39,7 @@ from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ExchangeRequest, exchange
 from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import ExchangedToken, family_of, issue_exchanged_token
+from services.identity.oauth.web_sessions.store import is_verified
 
 MAX_DURATION = timedelta(minutes=20)
 _CLIENT = "hall"
@@ -122,9 +124,19 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         "access_token": token["access_token"],
         "name": citizen.name if row.membership else mask_name(citizen.name),
         "ends_at": row.ends_at.isoformat(),
+        "is_verified": _is_verified(provider.session, row),
         # these can be confirmed only by somebody who is there
         **({"family": [], "companies": []} if is_absent else list_first(provider.session, row.subject, provider.now)),
     }
+
+
+def _is_verified(session: Session, visit: Any) -> bool | None:
+    """Return None for a company, where the member counts. A document that the clerk has read verifies its holder."""
+    if visit.membership:
+        return None
+    if ID_NUMBER in visit.checks and AUTHORITY not in visit.checks:
+        return True
+    return is_verified(session, visit.subject)
 
 
 def move(session: Session, clerk: str, before: str, family_id: str) -> None:

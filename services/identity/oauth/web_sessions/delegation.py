@@ -15,6 +15,7 @@ from services.identity.oauth import delegation
 from services.identity.oauth.delegation import ExchangeRequest, Unproved
 from services.identity.oauth.server import Provider
 from services.identity.oauth.web_sessions.commands import use_web_session
+from services.identity.oauth.web_sessions.store import is_verified
 
 
 def act_for(provider: Provider, secret: str, mandate_id: object, *, is_idle: bool = False) -> dict[str, Any] | None:
@@ -29,7 +30,8 @@ def act_for(provider: Provider, secret: str, mandate_id: object, *, is_idle: boo
         return None
     if mandate := store.load(provider.session, mandate_id):
         acting = _exchange(provider, session, mandate.id, TOKEN_TYPE, mandate.principal)
-        return acting | {"item": mandate.item, "number": mandate.number}
+        verified = is_verified(provider.session, mandate.principal)
+        return acting | {"item": mandate.item, "number": mandate.number, "is_verified": verified}
     if member := companies.load(provider.session, mandate_id, provider.now):
         acting = _exchange(provider, session, member.id, MEMBERSHIP_TOKEN, member.company)
         helpers = companies.list_names(provider.session, member.company)

@@ -5,13 +5,14 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, delete, exists, insert, select, update
+from sqlalchemy import and_, bindparam, delete, exists, insert, select, update
 
 from chassis.db.database import Session
 from services.identity.authentication.sessions.domain import is_session_live
 from services.identity.authentication.sessions.store import SEEN_STEP, touch
 from services.identity.core import tables
-from services.identity.core.identifiers.domain import EMAIL
+from services.identity.core.assurance import CHECKED
+from services.identity.core.identifiers.domain import DOCUMENTS, EMAIL
 from services.identity.core.identifiers.tables import identifiers
 from services.identity.core.store import ACCOUNT_DETAILS, IS_OPEN
 
@@ -19,6 +20,19 @@ _IS_UNREACHABLE = (
     identifiers.c.subject == tables.web_sessions.c.subject,
     identifiers.c.kind == EMAIL,
     identifiers.c.unreachable_at.is_not(None),
+)
+
+# this is true exactly if `prefill_facts` finds a verification
+_IS_VERIFIED = and_(
+    tables.accounts.c.assurance >= CHECKED,
+    exists().where(
+        identifiers.c.subject == tables.accounts.c.subject,
+        identifiers.c.kind.in_(DOCUMENTS),
+        identifiers.c.confirmed_at.is_not(None),
+    ),
+).label("is_verified")
+_GET_IS_VERIFIED = (
+    select(_IS_VERIFIED).select_from(tables.accounts).where(tables.accounts.c.subject == bindparam("subject"))
 )
 
 _GET_WEB = (
@@ -30,6 +44,7 @@ _GET_WEB = (
         tables.accounts.c.language_chosen,
         tables.accounts.c.large_text,
         exists().where(*_IS_UNREACHABLE).label("is_unreachable"),
+        _IS_VERIFIED,
     )
     .join(tables.accounts, tables.accounts.c.subject == tables.web_sessions.c.subject)
     .join(tables.clients, tables.clients.c.id == tables.web_sessions.c.client_id)
@@ -38,6 +53,10 @@ _GET_WEB = (
 )
 
 _LOCK_WEB = _GET_WEB.with_for_update(of=tables.web_sessions)
+
+
+def is_verified(session: Session, subject: str) -> bool:
+    return bool(session.execute(_GET_IS_VERIFIED, {"subject": subject}).scalar())
 
 
 def add_web_session(session: Session, row: dict[str, Any]) -> None:

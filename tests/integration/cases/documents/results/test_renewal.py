@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import VERIFIED_IDENTITY, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.results import queries
@@ -78,6 +78,17 @@ class Holder:
 @pytest.fixture
 def holder(cases_database):
     return Holder(cases_database)
+
+
+def test_a_renewal_and_its_draft_say_at_once_that_a_verified_identity_is_demanded(holder):
+    number = holder.granted()
+    holder.account |= {"verification": None}
+    with pytest.raises(NotPermitted, match=VERIFIED_IDENTITY):
+        holder.renew(number, verified_identity="required")
+    draft = holder.renew(number)["draft"]
+    for choice in ("required", "optional"):
+        found = holder.ask(drafts.get_draft, draft, verified_identity=choice)
+        assert found["needs_verified_identity"] is (choice == "required")
 
 
 def test_a_renewal_has_all_the_answers_and_the_new_phone_of_the_account(holder):

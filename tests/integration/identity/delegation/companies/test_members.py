@@ -24,6 +24,7 @@ from services.identity.delegation.companies.domain import TOKEN_TYPE
 from services.identity.oauth.web_sessions import counter_visits
 from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
 from services.identity.oauth.web_sessions.delegation import act_for
+from services.identity.oauth.web_sessions.store import is_verified
 from services.identity.people.person_search.commands import find_companies
 from services.identity.people.persons import account_closure, account_merge, prefill_facts
 from tests.support.checks.openapi_conformance import Description
@@ -87,6 +88,18 @@ def test_pages_act_for_a_company_which_is_not_listed_as_family(driver, owner):
     for membership in (handler.id, owner.id):
         with pytest.raises(NotFound):
             provide(driver, act_for, secret, membership)
+
+
+def test_a_session_knows_what_a_filing_learns_about_the_verification(driver):
+    unverified = driver.register()
+    for account, expected in ((unverified, False), (signed_in(driver).account, True)):
+        driver.sign_in(account, "web")
+        secret = provide(driver, save_web_session, "web", driver.tokens())
+        facts = run(driver, Actor(account.subject, "web"), prefill_facts.get_known_facts)
+        assert provide(driver, use_web_session, secret)["is_verified"] is expected
+        assert (facts["verification"] is not None) is expected
+        with driver.database.transaction() as session:
+            assert is_verified(session, account.subject) is expected
 
 
 def test_an_unknown_person_looks_like_a_known_one_and_can_register_later(driver, owner):
