@@ -774,9 +774,9 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
     refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
     result needs may be missing, and neither may its photo"""
-    unverified: NotRequired[Literal["ask", "confirmed"] | None]
-    """with `approve` and `accept_and_approve`, if `filed_by.identity` is `unverified`: with `ask` nothing is
-    approved (422), and `confirmed` is kept in the history. Without it, the case is approved"""
+    confirmed: NotRequired[list[str] | None]
+    """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
+    `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved"""
     on_paper: NotRequired[bool | None]
     """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]

@@ -103,7 +103,7 @@ class Appointment(Body):
 
 _DETAILS = {
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper", "unverified"),
+    *("appointment", "on_paper", "confirmed"),
 }
 
 
@@ -177,10 +177,12 @@ class CaseAction(Body):
         " the result needs may be missing, and neither may its photo",
     )
 
-    unverified: Literal["ask", "confirmed"] | None = Field(
+    confirmed: list[str] | None = Field(
         default=None,
-        description="with `approve` and `accept_and_approve`, if `filed_by.identity` is `unverified`: with `ask`"
-        " nothing is approved (422), and `confirmed` is kept in the history. Without it, the case is approved",
+        max_length=100,
+        description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
+        " `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved",
+        examples=[["unverified"]],
     )
     on_paper: bool | None = Field(
         default=None,

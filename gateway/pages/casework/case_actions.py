@@ -14,8 +14,8 @@ from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
     approval_fields,
+    approval_warnings,
     certificate_conflict,
-    filed_by,
     refusal_confirmation,
     result_file,
     second_officer_panel,
@@ -177,8 +177,8 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
 
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
-    if filed_by.has_fault(error, "unverified"):
-        return filed_by.ask_to_confirm(page, number, posted)
+    if warnings := approval_warnings.list_warnings(error):
+        return approval_warnings.ask_to_confirm(page, number, posted, warnings)
     if certificate_conflict.is_needed(error):
         return await certificate_conflict.ask(page, number, posted, error)
     if approval_fields.has_field_errors(error.faults):
@@ -200,12 +200,12 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
         return
     details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
     if action in approval_fields.APPROVALS:
-        guarded = (details or {}) | filed_by.read_choice(posted)
+        guarded = (details or {}) | approval_warnings.read_confirmed(posted)
         try:
             await page.call(cases.act_on_case, number, action, note or None, None, guarded, version)
         except InvalidInput as error:
             # Version skew with 0.5: its `cases` refuses the detail, and approves as it always has without it.
-            if not filed_by.has_fault(error, "additionalProperties"):
+            if not approval_warnings.is_unsupported(error):
                 raise
         else:
             return

@@ -3,7 +3,7 @@ of one's own consents."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
@@ -90,8 +90,8 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
                 "is_taken_back": evidence["is_taken_back"],
                 "reason": evidence["reason"],
                 "is_lost": evidence["is_lost"],
-                "says": contents_of(evidence, page.translate, masked=is_own),
-                "check": evidence_comparison.described(evidence, page.translate, masked=is_own),
+                "says": contents_of(evidence, item, page.translate, masked=is_own),
+                "check": evidence_comparison.described(evidence, item, page.translate, masked=is_own),
                 "given": _given(document, item, case["form"], page.translate),
                 "also_for": names_of(evidence["also_for"], page.translate),
                 "may": evidence["may"],
@@ -242,15 +242,18 @@ def format_value(name: str, value: Any, labels: dict[str, Any], translate: Catal
     return ", ".join(translate.pick(words.get(part)) or part for part in map(str, parts))
 
 
-def contents_of(evidence: dict[str, Any], translate: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
+def contents_of(
+    evidence: dict[str, Any], item: Mapping[str, Any], translate: Catalogue, *, masked: bool
+) -> list[tuple[str, str]]:
     """Return the contents of the evidence, in the order of its labels. Applicants see their own ID numbers masked.
     Staff see them in full, because they decide by them."""
     labels = evidence["labels"]
     order = {name: at for at, name in enumerate(labels)}
+    identifying = evidence_comparison.find_identifying(item, evidence["document"]).values()
     contents = []
     for name in sorted(evidence["fields"], key=lambda each: order.get(each, len(order))):
         value = format_value(name, evidence["fields"][name], labels, translate)
-        is_number = name.endswith("id_number") or is_identifier(name, {})
+        is_number = name.endswith("id_number") or is_identifier(name, {}) or name in identifying
         contents.append((key_label(name, labels, translate), mask(value) if masked and is_number else value))
     return contents
 

@@ -148,8 +148,8 @@ def _described(
         "filled": [
             each.label for section in form.sections for each in section.fields if each.name in register["filled"]
         ],
-        "says": contents_of(register, translate, masked=True),
-        "differing": _differing(register, translate),
+        "says": contents_of(register, item, translate, masked=True),
+        "differing": _differing(register, item, translate),
         "reason": register["reason"],
         "is_lost": register["is_lost"],
         "faults": [
@@ -161,10 +161,10 @@ def _described(
     }
 
 
-def _differing(register: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def _differing(register: dict[str, Any], item: Mapping[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """Return those of the register's answers that differ from what the applicant has typed. If the applicant uses the
     register's answers, these replace the typed ones."""
-    check = evidence_comparison.described(register, translate, masked=True)
+    check = evidence_comparison.described(register, item, translate, masked=True)
     return [each for each in check["fields"] if each["outcome"] == "differs"] if check else []
 
 

@@ -62,10 +62,10 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
 
 
 def kept(e: Editing, path: Path, question: dict[str, Any]) -> dict[str, Any]:
-    return e.rest(
-        path,
-        (*_OF_ANY_KIND, "kind", "several", "known", "example", "identifies", *KINDS.get(kind_of(question), "").split()),
-    )
+    edited = [*_OF_ANY_KIND, "kind", "several", "known", "example", "identifies"]
+    if path[0] == "result" and not e.rest((*path, "schema"), [safeguards.UNIQUE]):
+        edited.append("schema")
+    return e.rest(path, (*edited, *KINDS.get(kind_of(question), "").split()))
 
 
 def kind_field(e: Editing, path: Path, question: dict[str, Any], label: str) -> Field:

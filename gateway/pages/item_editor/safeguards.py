@@ -1,4 +1,7 @@
-"""The ticks "counts only once" and "identifies a person" of a question in the form."""
+"""The ticks "counts only once" and "identifies a person" of a question.
+
+A step's record has neither: only staff read it, unmasked, and it grants nothing that could be claimed twice.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +14,17 @@ from gateway.pages.item_editor.fields import Editing, Field, Path, Refused
 
 MAX_COUNTED: Final = 5
 _COUNTS_ONCE: Final = ("counts_once",)
+UNIQUE: Final = "x-unique"
+_UNIQUE_KINDS: Final = (
+    *("text", "code", "number", "phone", "email", "id-number", "credit-code", "bank-card", "bank-account"),
+)
+"""The kinds whose granted values results are found by. Amounts, dates and choices repeat by nature."""
 _ALWAYS_MASKED: Final = ("id-number", "phone", "email", "bank-card")
 
 
 def fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
+    if path[0] == "result":
+        yield from _granted_fields(e, path, question)
     if path[0] != "asks" or kind_of(question) == "rows":
         return
     entries = _find_entries(e, _name_answers(e, path))
@@ -24,6 +34,22 @@ def fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
     yield Field((*path, "counts_once"), e.t("editor.counts-once"), "flag", hint, value=bool(entries), write=write)
     if kind_of(question) not in _ALWAYS_MASKED or "identifies" in question:
         yield Field((*path, "identifies"), e.t("editor.identifies"), "flag", e.t("editor.identifies-hint"))
+
+
+def _granted_fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
+    is_unique = bool(e.get((*path, "schema", UNIQUE)))
+    if is_unique or kind_of(question) in _UNIQUE_KINDS:
+        hint = e.t("editor.counts-once-granted")
+        write = partial(_set_unique, e, path)
+        yield Field((*path, "counts_once"), e.t("editor.counts-once"), "flag", hint, value=is_unique, write=write)
+    yield Field((*path, "identifies"), e.t("editor.identifies"), "flag", e.t("editor.identifies-granted"))
+
+
+def _set_unique(e: Editing, path: Path, is_unique: bool) -> None:
+    schema = e.rest((*path, "schema"), [UNIQUE])
+    if is_unique:
+        schema[UNIQUE] = True
+    e.put((*path, "schema"), schema or None)
 
 
 def set_counts_once(e: Editing, path: Path, is_counted: bool) -> None:

@@ -10,6 +10,7 @@ from chassis.db import feature_gates
 from chassis.domain.case_responses import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from services.cases.casework import dependent_parts
+from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
@@ -31,7 +32,6 @@ from services.cases.core.second_officer.domain import REOPEN
 from services.cases.core.second_officer.requirement import end_request, require_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
-from services.cases.documents.applicant_identity.commands import confirm_unverified
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.declarations import verification
 from services.cases.documents.evidence import commands as evidence
@@ -117,7 +117,7 @@ def act_on_case(
     if action == "request_correction":
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
     if action == "approve":
-        change = confirm_unverified(tx, change, parsed.unverified)
+        change = require_confirmed(tx, item, change, granted, parsed.confirmed)
     if action in ("accept", "accept_provisionally"):
         outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:

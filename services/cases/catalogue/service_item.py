@@ -165,7 +165,7 @@ class ServiceItem:
     @cached_property
     def validator(self) -> validation.FormValidator:
         """The validator of the form. The form itself was checked as a JSON Schema before the item was published."""
-        return validation.validator(self.description["form"])
+        return validation.FormValidator(self.description["form"], counts_once=self.description.get("counts_once", ()))
 
     @cached_property
     def granted_validator(self) -> validation.FormValidator:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -23,6 +23,7 @@ from onehall.contracts.questions.form import FiledApplication
 from onehall.contracts.telephones import telephone
 from services.cases.rules.answer_validation import NOT_COMPUTABLE, broken_rules, has_rules, has_unchecked_limit
 from services.cases.rules.answer_validation import is_day as is_day
+from services.cases.rules.counted_answers import COUNTS_ONCE, find_repeated_cells
 
 MAX_BYTES = 65_536
 ROW_BYTES = 2_048
@@ -128,9 +129,15 @@ SchemaValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped
 
 class FormValidator:
     """Validates answers by their JSON Schema, and then by the rules of the typed model. What an office grants may
-    compute with the `application`."""
+    compute with the `application`. No row may repeat what an item's `counts_once` names."""
 
-    def __init__(self, schema: dict[str, Any], application: FiledApplication | None = None) -> None:
+    def __init__(
+        self,
+        schema: dict[str, Any],
+        application: FiledApplication | None = None,
+        counts_once: Sequence[Mapping[str, Any]] = (),
+    ) -> None:
+        self._counts_once = counts_once
         self.schema = schema
         self._application = application
         self._by_schema = SchemaValidator(schema, format_checker=FORMATS)
@@ -197,6 +204,9 @@ class FormValidator:
             for path, rule, value in broken_rules(answer, siblings):
                 row = (answer.row.group.name, answer.row.index) if answer.row else ()
                 yield ValidationError(rule, path=[*row, *path], validator=rule, validator_value=value)
+        if self._counts_once and isinstance(answers, dict):
+            for path, earlier in find_repeated_cells(self.form, self._counts_once, answers):
+                yield ValidationError(COUNTS_ONCE, path=path, validator=COUNTS_ONCE, validator_value=earlier)
 
     def is_valid(self, answers: Any) -> bool:
         return next(self.iter_errors(answers), None) is None

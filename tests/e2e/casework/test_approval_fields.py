@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import secrets
 
 import pytest
 from playwright.sync_api import expect
@@ -21,7 +22,9 @@ DOCUMENTS = ("insurance-identity", "invoices", "itemised-bill", "diagnosis")
 
 @browser_variants
 def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, scripts):  # noqa: F811
-    number = people.file(item=ITEM).raise_for_status().json()["number"]
+    # an invoice that another test has filed would take a confirmation
+    form = people.example(ITEM) | {"invoice_number": secrets.token_hex(9).upper()}
+    number = people.file(item=ITEM, form=form).raise_for_status().json()["number"]
     citizen = people.sign_in("citizen")
     for code in DOCUMENTS:
         sent = {"data": {"document": code}, "files": {"file": (f"{code}.pdf", scan())}}

@@ -5,25 +5,16 @@ from __future__ import annotations
 
 import hashlib
 import json
-import re
-import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
 from onehall.contracts.questions import MAX_ROWS, cell_key
-from onehall.contracts.questions.decimals import EXACT, number_of
-from onehall.contracts.questions.question import DECIMALS
+from services.cases.rules.counted_answers import normalize_counted
 
 _TEXT_VERSION: Final = 3
-"""The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are
-then read again."""
-
-_AROUND_NUMBER: Final = re.compile(
-    r"^(?:[\u4e00-\u9fff]{0,6}?(?:编号|編號|号码|號碼|票号|票號|单号|單號))?(?:number|no|nr|第)?0*(?=[0-9])"
-    r"|(?<=[0-9])[号號]$"
-)
-"""Matches what people put around a number or leave out: a label such as "No." or 第…号, and leading zeros."""
+"""The version of `Counted.text`. Raise it whenever this module or `rules.counted_answers` makes another text of the
+same answers: older cases are then read again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +32,7 @@ def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Cou
         # equal answers to different questions are not the same, unless the items say so
         what = each.get("shared_as") or "/".join((item["code"], *each["answers"]))
         for answers in _by_row(each["answers"], form):
-            values = [_normalize(answer, _field_of(item, key)) for key, answer in answers.items()]
+            values = [normalize_counted(answer, _field_of(item, key)) for key, answer in answers.items()]
             if any(values):
                 yield Counted(tuple(answers), "\0".join((what, *values)))
 
@@ -67,29 +58,9 @@ def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:
     return field["items"]["properties"][cell[-1]] if cell else field
 
 
-def _normalize(answer: object, field: Mapping[str, Any]) -> str:
-    if field.get("x-kind") in DECIMALS and (number := number_of(answer)) is not None:
-        return f"{number.normalize(EXACT):f}"
-    return normalize_answer(sorted(answer, key=str) if isinstance(answer, list) else answer)
-
-
 def rule_of(item: Mapping[str, Any]) -> str:
     """Return a short hash of the item's `counts_once`. It changes when the item names other answers."""
     return hashlib.sha256(json.dumps([_TEXT_VERSION, item["counts_once"]], sort_keys=True).encode()).hexdigest()[:8]
-
-
-def normalize_answer(answer: object) -> str:
-    """Return an answer without what people write differently: upper and lower case, full-width characters, blanks,
-    hyphens and other signs, a label before a number, and its leading zeros.
-
-    A number keeps its sign and its point, since 12.5 is not 125."""
-    if isinstance(answer, float) and answer.is_integer():
-        answer = int(answer)
-    if answer is not None and not isinstance(answer, str):
-        return json.dumps(answer, sort_keys=True)
-    # `casefold` may undo the first normalisation
-    text = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", answer or "").casefold())
-    return _AROUND_NUMBER.sub("", "".join(filter(str.isalnum, text)))
 
 
 def pays_out(item: Mapping[str, Any]) -> bool:

@@ -1,21 +1,19 @@
-"""Records who has filed a case, and guards the approval for somebody whom nobody has verified."""
+"""Records who has filed a case."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from chassis.util.chinese_scripts import to_simplified
-from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.identity_verification import Person
+from onehall.contracts.identity_verification import Person, Status
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
 from services.cases.documents.applicant_identity.account_comparison import find_matches
 from services.cases.documents.applicant_identity.filer import describe_filer, identity_status
 from services.cases.documents.applicant_identity.requirement import require_verified
-from services.cases.rules.workflow.case import Change
+from services.cases.rules.workflow.case import Case
 
 
 def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
@@ -46,19 +44,9 @@ def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
     store.save(tx, number, record)
 
 
-def confirm_unverified(tx: Transaction, change: Change, choice: str | None) -> Change:
-    """Return an approval whose history entry keeps the officer's confirmation, if one was needed.
-
-    With the choice `ask`, raise `InvalidInput` instead. API clients that send no choice approve without one.
-    """
-    if choice is None:
-        return change
-    record = store.lock(tx, change.case.joint or change.case.number)
-    if record is None or record["filer"]["identity"] != "unverified":
-        return change
-    if choice == "ask":
-        raise InvalidInput([Fault(pointer="/unverified", rule="unverified", value=True)])
-    return replace(change, details={**change.details, "unverified": "confirmed"})
+def lock_identity_status(tx: Transaction, case: Case) -> Status:
+    record = store.lock(tx, case.joint or case.number)
+    return record["filer"]["identity"] if record else "not-recorded"
 
 
 def _is_verified(person: Person | None) -> bool:

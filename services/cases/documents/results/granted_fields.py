@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any, Final
 
 from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.questions.arithmetic import Gap
 from onehall.contracts.questions.form import FiledApplication
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
@@ -61,7 +62,7 @@ def _compute_from_application(
     computed = validation.add_computed({}, validator)
     if not validator.is_valid(computed) or any(_maximum_errors(tx, case, item, computed)):
         return {}
-    return computed
+    return {} if list_unknown_limits(tx, case, item, computed) else computed
 
 
 def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, Any]:
@@ -84,6 +85,24 @@ def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Map
         if limit is not None and (value is None or value > limit):
             shown = money_format.normalized(granted_in(item.description)[name], str(limit))
             yield Fault(pointer=f"{POINTER}/{name}", rule=AT_MOST, value=shown)
+
+
+def list_unknown_limits(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> list[str]:
+    """Return the granted fields that have a limit which the application does not give, so that nothing was checked."""
+    limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
+    if not limits:
+        return []
+    answers = cases.load_form(tx.session, case.number)
+    application = item.form.evaluate(answers)
+    unknown = []
+    for name, answer in limits.items():
+        question = item.form.questions.get(answer)
+        if question is None or answer in answers:
+            continue
+        gap = application.operand(answer)
+        if gap is Gap.UNKNOWN or (gap is Gap.PENDING and question.computed):
+            unknown.append(name)
+    return unknown
 
 
 def _expiry_errors(granted: Mapping[str, Any], today: date) -> list[Fault]:

@@ -93,8 +93,12 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
         }
         | spelling_of(known[name], value)
         for name, value in content.fields.items()
-        if name in known and (known[name].get(PUBLIC) or not is_public)
+        if name in known and (_is_public(known[name]) or not is_public)
     ]
+
+
+def _is_public(field: Mapping[str, Any]) -> bool:
+    return bool(field.get(PUBLIC)) and not field.get("x-identifies")
 
 
 def spelling_of(field: Mapping[str, Any], value: Any) -> dict[str, Any]:

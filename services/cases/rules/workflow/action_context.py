@@ -86,8 +86,8 @@ class Details:
     granted: Mapping[str, Any] | None = None
     appointment: Appointment | None = None
     on_paper: bool = False
-    unverified: str | None = None
-    """`ask` stops an approval for somebody whose identity is not verified, and `confirmed` goes into the history."""
+    confirmed: tuple[str, ...] | None = None
+    """The warnings that the officer has confirmed. With a list, even an empty one, any other stops an approval."""
 
 
 NO_DETAILS: Final = Details()

@@ -30,12 +30,11 @@ _OTHERS: Final = (
     "seen",
     "with_photo",
     "newer",
-    "unverified",
+    "confirmed",
     "granted",
     "appointment",
     "on_paper",
 )
-_UNVERIFIED: Final = ("ask", "confirmed")
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
 _TIME: Final = re.compile("([01][0-9]|2[0-3]):[0-5][0-9]")
@@ -63,7 +62,7 @@ def read(raw: object) -> Details:
         seen=seen,
         with_photo=raw.get("with_photo") is True,
         newer=_newer(raw.get("newer")),
-        unverified=_unverified(raw.get("unverified")),
+        confirmed=_confirmed(raw.get("confirmed")),
         granted=_granted(raw.get("granted")),
         appointment=appointment(raw.get("appointment")),
         on_paper=raw.get("on_paper") is True,
@@ -102,10 +101,12 @@ def appointment(raw: object) -> Appointment | None:
     return Appointment(on, str(values["place"]), values["time"], values["who"])
 
 
-def _unverified(raw: object) -> str | None:
-    if raw is not None and raw not in _UNVERIFIED:
-        raise InvalidInput([validation.field_error("/unverified", "enum", list(_UNVERIFIED))])
-    return str(raw) if raw else None
+def _confirmed(raw: object) -> tuple[str, ...] | None:
+    if raw is None:
+        return None
+    if not isinstance(raw, list) or not all(isinstance(warning, str) for warning in raw):
+        raise InvalidInput([validation.field_error("/confirmed", "type", "array")])
+    return tuple(raw)
 
 
 def _newer(raw: object) -> str | None:

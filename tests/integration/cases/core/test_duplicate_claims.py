@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
-from onehall.contracts.errors import NotPermitted
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
@@ -30,6 +30,7 @@ from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists.my_cases import at_counter
 from services.cases.lists.my_cases.queries import get_overview
+from services.cases.rules.counted_answers import normalize_answer
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -97,6 +98,35 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     city.act(third, OFFICER, "accept", "approve")
 
 
+def list_warnings(city, number, confirmed):
+    try:
+        city.act(number, OFFICER, "approve", details={"confirmed": confirmed})
+    except InvalidInput as error:
+        return [fault["value"] for fault in error.faults]
+    return []
+
+
+def test_an_officer_confirms_each_case_with_the_same_invoice_and_the_applicant_does_not_learn_it(city, invoice):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    first, own = city.file(REFUND, invoice_number=invoice), city.file(REFUND, citizen, invoice_number=invoice)
+    city.act(own, OFFICER, "accept")
+    shown = list_warnings(city, own, [])
+    assert shown == [f"repeat:{first}"]
+    meanwhile = city.file(REFUND, invoice_number=invoice)
+    assert list_warnings(city, own, shown) == [f"repeat:{meanwhile}"]
+    assert list_warnings(city, own, [*shown, f"repeat:{meanwhile}"]) == []
+    history = city.within(citizen, case_file.get_history, own)["items"]
+    assert [entry.get("details") for entry in history if entry["event"] == "case.approved"] == [None]
+
+
+def test_a_second_permit_of_one_person_takes_no_confirmation(city):
+    first, second = city.file(PERMIT), city.file(PERMIT)
+    city.act(second, replace(OFFICER, roles=("clerk",)), "accept")
+    officer = replace(OFFICER, department=SHIPPED.get(PERMIT).department)
+    assert first in city.duplicates(second, officer)
+    city.act(second, officer, "approve", details={"confirmed": []})
+
+
 def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     first, second = city.file(REFUND, invoice_number=invoice), city.file(REFUND, citizen, invoice_number=invoice)
@@ -110,19 +140,19 @@ def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
 @pytest.mark.parametrize("spelled", ["x 510-0000 {}", "Ｘ５１０００００{}", "x5100000\u200b{}", "X５１０ 0000—{}"])
 def test_other_spellings_are_the_same_number(city, spelled):
     serial = secrets.token_hex(6)
-    known = duplicate_commands.domain.normalize_answer(f"X5100000{serial.upper()}")
-    assert duplicate_commands.domain.normalize_answer(spelled.format(serial)) == known
-    assert duplicate_commands.domain.normalize_answer(spelled.format(serial[::-1] + "0")) != known
+    known = normalize_answer(f"X5100000{serial.upper()}")
+    assert normalize_answer(spelled.format(serial)) == known
+    assert normalize_answer(spelled.format(serial[::-1] + "0")) != known
 
 
 @pytest.mark.parametrize(("one", "other"), [(12.5, 125), (1.0, "10"), (-3, 3), ({"a": 1, "b": 2}, {"a": 12, "b": 2})])
 def test_other_numbers_are_not_the_same(one, other):
-    assert duplicate_commands.domain.normalize_answer(one) != duplicate_commands.domain.normalize_answer(other)
+    assert normalize_answer(one) != normalize_answer(other)
 
 
 @pytest.mark.parametrize(("one", "other"), [(1.0, 1), (5, "5"), ({"a": 1, "b": 2}, {"b": 2, "a": 1}), (None, " - ")])
 def test_the_same_value_is_the_same_however_it_was_sent(one, other):
-    assert duplicate_commands.domain.normalize_answer(one) == duplicate_commands.domain.normalize_answer(other)
+    assert normalize_answer(one) == normalize_answer(other)
 
 
 def test_equal_answers_to_different_questions_are_not_the_same():
@@ -398,10 +428,8 @@ def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
     first = city.file(REFUND, invoice_number=f"0{digits}")
     for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
         assert first in city.duplicates(city.file(REFUND, invoice_number=spelled))
-    assert {
-        duplicate_commands.domain.normalize_answer(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")
-    } == {digits}
-    assert [duplicate_commands.domain.normalize_answer(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
+    assert {normalize_answer(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {digits}
+    assert [normalize_answer(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
 
 
 @pytest.mark.parametrize("ending", ["withdraw", "refuse"])

@@ -123,21 +123,35 @@ def test_the_record_is_encrypted_and_only_for_staff(office):
 
 def test_an_approval_for_an_unverified_applicant_waits_for_a_confirmation(office):
     number = office.file(UNVERIFIED)
-    with pytest.raises(InvalidInput, match="/unverified"):
-        office.approve(number, unverified="ask")
+    with pytest.raises(InvalidInput, match="unverified"):
+        office.approve(number, confirmed=[])
     assert office.run(OFFICER, get_case, number)["status"] == "submitted"
-    assert office.approve(number, unverified="confirmed")["decision"] == "approved"
+    assert office.approve(number, confirmed=["unverified"])["decision"] == "approved"
     assert office.confirmations(number) == ["case.approved"]
 
 
 @pytest.mark.parametrize(
     ("account", "details"),
-    [(UNVERIFIED, {}), (VERIFIED, {"unverified": "ask"}), (VERIFIED, {"unverified": "confirmed"})],
+    [
+        (UNVERIFIED, {}),
+        (None, {"confirmed": []}),
+        (VERIFIED, {"confirmed": []}),
+        (VERIFIED, {"confirmed": ["unverified"]}),
+    ],
 )
 def test_other_approvals_have_no_confirmation(office, account, details):
     number = office.file(account)
     assert office.approve(number, **details)["decision"] == "approved"
     assert office.confirmations(number) == []
+
+
+def test_an_identity_that_is_not_recorded_takes_a_confirmation_where_verification_is_demanded(office):
+    number = office.file(None)
+    office.city_choice = "required"
+    with pytest.raises(InvalidInput, match="not-recorded"):
+        office.approve(number, confirmed=[])
+    assert office.approve(number, confirmed=["not-recorded"])["decision"] == "approved"
+    assert office.confirmations(number) == ["case.approved"]
 
 
 def test_a_correction_records_a_later_verification(office):

@@ -241,7 +241,7 @@ def test_a_renewal_copies_rows_with_their_files_and_the_export_has_both_forms(ca
 
 def test_the_id_numbers_of_rows_are_in_the_form_and_in_no_other_view_event_error_or_log(cases_database, caplog):
     caplog.set_level(logging.DEBUG)
-    founder = Founder(cases_database, holders=[LI, WANG, LI | {"id": "twin"}])
+    founder = Founder(cases_database, holders=[LI, WANG, LI | {"id": "twin", "name": "李二"}])
     shown = [founder.do(list_drafts)]
     founder.file().request({"field": "holders-p1-number"})
     shown += [founder.do(list_standing, [founder.number], by=NOTIFY), founder.case(OFFICER) | {"form": None}]

@@ -223,7 +223,7 @@ def test_an_officer_sees_the_actions_with_a_note() -> None:
     rpc, client = signed_in({"cases.get_case_file": file, "cases.act_on_case": CASE}, roles=["officer"])
     assert 'id="note"' in client.get("/cases/OH-1").text
     assert client.post("/cases/OH-1/actions", data={"action": "approve", "note": "yes"}).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "yes", None, {"unverified": "ask"}, None)]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "yes", None, {"confirmed": []}, None)]
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,9 @@ from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework.case_file import get_history
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.documents.results import (
@@ -36,7 +38,7 @@ from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from tests.support.cases.company_item import company_item
 from tests.support.cases.places import read_places
-from tests.support.cases.subsidy_item import subsidy_item
+from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
@@ -129,7 +131,51 @@ def test_an_officer_enters_an_unknown_amount_within_its_limits(subsidies):
 def test_a_client_that_sends_no_values_grants_no_unknown_amount(subsidies):
     number = subsidies.accepted(LICENCE)
     subsidies.act(number, "approve")
-    assert subsidies.read(number)["granted"] == {}
+    result = subsidies.read(number)
+    assert (result["granted"], [field["name"] for field in result["fields"]]) == ({}, ["own"])
+
+
+def limited_by(cases_database, limit):
+    """Return an office that pays a tenth of the costs, but no more than this answer."""
+    source = subsidy_source()
+    pay = {"title": "补助金额", "kind": "amount", "product": ["own", 0.1], "schema": {"x-at-most": limit}}
+    source["result"]["asks"] = {"pay": pay}
+    own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
+    item = compile_item(source, "subsidy", online=True) | own | {"online": True}
+    return Office(cases_database, Catalogue([ServiceItem(item)]))
+
+
+@pytest.mark.parametrize("limit", ["aid", "audit_cost"], ids=["unknown", "hidden by an unknown value"])
+def test_no_amount_passes_an_unknown_limit_unnoticed(cases_database, limit):
+    office = limited_by(cases_database, limit)
+    confirmed, without_values = office.accepted(LICENCE), office.accepted(LICENCE)
+    assert office.approval_errors(confirmed, granted={}, confirmed=[]) == [("/confirmed", "confirm")]
+    office.act(confirmed, "approve", granted={}, confirmed=["unknown-limit:pay"])
+    assert office.read(confirmed)["granted"] == {"pay": "800.00"}
+    approval = office.do(OFFICER, get_history, confirmed)["items"][-2]
+    assert approval["details"] == {"unknown_limit": "confirmed"}
+    office.act(without_values, "approve")
+    assert office.read(without_values)["granted"] == {}
+
+
+@pytest.mark.parametrize(("limit", "answers"), [("aid", {"rate": 12}), ("half_refund", {}), ("refund", {})])
+def test_a_limit_that_is_kept_or_not_asked_blocks_nothing(cases_database, limit, answers):
+    office = limited_by(cases_database, limit)
+    number = office.accepted(LICENCE, **answers)
+    office.act(number, "approve", granted={}, confirmed=[])
+    assert office.read(number)["granted"] == {"pay": "800.00"}
+
+
+def test_a_value_that_identifies_a_person_is_never_public(cases_database):
+    fields = {name: {"title": name, "public": True, "identifies": name == "holder"} for name in ("holder", "scope")}
+    source = subsidy_source()
+    source["result"]["asks"] = fields
+    own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
+    item = compile_item(source, "subsidy", online=True) | own | {"online": True}
+    office = Office(cases_database, Catalogue([ServiceItem(item)]))
+    result = office.read(office.approved(LICENCE, holder="E12345678", scope="retail"))
+    verified = office.do(office.citizen, queries.verify, KEYS, result["code"])
+    assert [field["name"] for field in verified["fields"]] == ["scope"]
 
 
 def test_the_refunded_sum_is_on_every_form_of_the_result(office):

@@ -42,7 +42,7 @@ def test_granted_fields_are_submitted_with_the_decision() -> None:
     gateway.post(SENT_TO, data=TYPED | {"_granted": mark[1], "action": "approve"})
     assert rpc.of("cases.act_on_case")[-1][4] == {
         "granted": {"amount": "much <b>", "is_final": True},
-        "unverified": "ask",
+        "confirmed": [],
     }
 
 
@@ -74,7 +74,7 @@ def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_i
 def test_form_from_before_an_upgrade_sends_no_granted_fields() -> None:
     rpc, gateway = staff(file=DECIDED)
     gateway.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
-    assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True, "unverified": "ask"}
+    assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True, "confirmed": []}
 
 
 def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:

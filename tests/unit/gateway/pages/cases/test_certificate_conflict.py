@@ -28,9 +28,7 @@ def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
     posted = {"next": "approve", "_version": "1", "newer": "ask", "note": "fine"}
     page = gateway.post(SENT_TO, data=posted, headers=ENGLISH)
     assert page.status_code == 422
-    assert rpc.of("cases.act_on_case") == [
-        ("OH-1", "approve", "fine", None, {"newer": "ask", "unverified": "ask"}, [1])
-    ]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, {"newer": "ask", "confirmed": []}, [1])]
     for shown in (translate("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
         assert shown in page.text
     assert 'name="next" value="approve"' in page.text
@@ -63,7 +61,7 @@ def test_the_page_asks_before_a_certificate_is_shortened() -> None:
 def test_the_choice_goes_with_the_approval(choice: str) -> None:
     rpc, gateway = staff(file=OFFERED)
     assert gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": choice}).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, {"newer": choice, "unverified": "ask"}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, {"newer": choice, "confirmed": []}, [1])]
 
 
 @pytest.mark.parametrize(("status", "text"), [("valid", "next.result-online"), ("superseded", "next.replaced")])

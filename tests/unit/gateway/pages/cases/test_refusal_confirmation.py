@@ -86,22 +86,38 @@ def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
         assert re.findall(r">(for \w+)</option>", page) == offered
 
 
+def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
+    warnings = ["not-recorded", "unknown-limit:pay", "repeat:202603020000017"]
+
+    def act(_number, _action, _note, _form, details, _version):
+        if unconfirmed := [warning for warning in warnings if warning not in details["confirmed"]]:
+            raise InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": value} for value in unconfirmed])
+
+    rpc, gateway = officer()
+    rpc.answers["cases.act_on_case"] = act
+    question = gateway.post(SENT_TO, data=typed(action="approve"), headers={"Accept-Language": "en"}).text
+    for sentence in ("it is not known whether", "was not checked against it", "Case 202603020000017 has the same"):
+        assert sentence in question
+    shown = re.findall(r'name="_confirmed" value="([^"]+)"', question)
+    assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
+
+
 def test_a_service_that_cannot_ask_about_the_identity_still_approves() -> None:
     # Version skew with 0.5: its `cases` refuses details that it does not know.
     def act(_number, _action, _note, _form, details, _version):
         if details:
-            raise InvalidInput([{"pointer": "/unverified", "rule": "additionalProperties", "value": False}])
+            raise InvalidInput([{"pointer": "/confirmed", "rule": "additionalProperties", "value": False}])
 
     rpc, gateway = officer()
     rpc.answers["cases.act_on_case"] = act
     assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
-    assert [call[4] for call in rpc.of("cases.act_on_case")] == [{"unverified": "ask"}, None]
+    assert [call[4] for call in rpc.of("cases.act_on_case")] == [{"confirmed": []}, None]
 
 
 def test_approving_is_one_press() -> None:
     rpc, gateway = officer()
     assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
-    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, {"unverified": "ask"}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, {"confirmed": []}, [1])]
 
 
 @pytest.mark.parametrize(

@@ -26,7 +26,7 @@ def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
     posted = {"next": "accept_and_approve", "_version": "1", "shown": "unassigned"}
     there = gateway.post(SENT_TO, data=posted).headers["location"]
     assert there == "/cases/OH-2?shown=unassigned&did=accept_and_approve&before=OH-1"
-    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, {"unverified": "ask"}, [1])]
+    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, {"confirmed": []}, [1])]
     assert rpc.of("cases.take_next_work") == [("OH-1", True)]
     page = gateway.get(there, headers=ENGLISH).text
     assert f"{translate('office.event.case.approved')} · <a" in page

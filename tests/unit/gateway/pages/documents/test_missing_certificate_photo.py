@@ -61,7 +61,7 @@ def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> Non
     assert 'name="_granted" value="1"' in page
     gateway.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1", "_granted": "1"})
     assert rpc.of("cases.act_on_case") == [
-        ("OH-1", "accept_and_approve", None, None, {"granted": {}, "unverified": "ask"}, [1])
+        ("OH-1", "accept_and_approve", None, None, {"granted": {}, "confirmed": []}, [1])
     ]
 
 

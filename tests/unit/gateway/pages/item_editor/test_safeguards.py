@@ -3,13 +3,17 @@
 import pytest
 
 from gateway.i18n import CATALOGUES
+from gateway.pages.documents.evidence import contents_of
+from gateway.pages.documents.evidence_comparison import described
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.item_editor.safeguards import MAX_COUNTED
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.questions import Form
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.validation.item_rules import item_schema
 from services.cases.core.duplicate_claims.domain import counted_in
+from services.cases.rules.validation import errors_in
 from tests.support.gateway.item_editor import Drafts
 
 t = CATALOGUES["zh-Hans"]
@@ -40,6 +44,42 @@ def test_an_invoice_of_the_ready_group_counts_once():
     assert first.text == second.text
     assert Form.of(item).question(first.answers[0]).title["zh-Hans"] == "票据号码"
     assert "same-answer" in str(find_doubts(item, answers))
+
+
+@pytest.mark.parametrize(
+    ("numbers", "refused"),
+    [(["0012-34", "9", "No. １２３４"], [2]), (["1234", "1235"], []), (["1-11", "11-1"], []), ([None, None], [])],
+)
+def test_the_same_invoice_twice_in_one_form_is_refused(numbers, refused):
+    item = ServiceItem(add_group("invoices"))
+    group, column = item.description["counts_once"][0]["answers"][0].split(".")
+    (row,) = item.description["example"][group]
+    rows = [row | {"id": f"r{index}", column: number} for index, number in enumerate(numbers)]
+    errors = errors_in({group: rows}, item.validator)
+    repeated = [(error["pointer"], error["value"]) for error in errors if error["rule"] == "countsOnce"]
+    assert repeated == [(f"/form/{group}/{index}/{column}", 1) for index in refused]
+
+
+def test_both_safeguards_can_be_ticked_for_what_is_granted():
+    drafts = Drafts(result={"name": "许可证", "asks": {"serial": {"title": "证书编号"}}})
+    ticks = ("granted-serial.counts_once", "granted-serial.identifies")
+    page = drafts.open("procedure", "granted-serial").send(dict.fromkeys(ticks, "on"))
+    field = compile_draft(drafts)["result"]["granted"]["properties"]["serial"]
+    assert (field["x-unique"], field["x-identifies"]) == (True, True)
+    page.send({tick: [] for tick in ticks})
+    assert drafts.source == drafts.history[0]
+
+
+def test_a_ticked_answer_is_masked_in_the_comparison_with_a_register():
+    title = {"zh-Hans": "护照"}
+    form = {"properties": {"passport": {"x-title": title, "type": "string", "x-identifies": True}}}
+    item = {"form": form, "documents": [{"code": "visa", "compare": {"passport": "holder"}}]}
+    compared = {"field": "passport", "title": title, "values": {}, "outcome": "differs"}
+    check = {"fields": [compared | {"said": "E12345678", "found": "E87654321"}], "differs": True, "reason": None}
+    evidence = {"document": "visa", "check": check, "labels": {}, "fields": {"holder": "E87654321"}}
+    for masked in (True, False):
+        shown = f"{described(evidence, item, t, masked=masked)} {contents_of(evidence, item, t, masked=masked)}"
+        assert [number in shown for number in ("E12345678", "E87654321")] == [not masked] * 2
 
 
 @pytest.mark.parametrize(

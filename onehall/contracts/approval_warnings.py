@@ -1,0 +1,13 @@
+"""The warnings that an approval names in `confirmed`. Some have a colon and then what they are about."""
+
+from typing import Final
+
+POINTER: Final = "/confirmed"
+
+UNVERIFIED: Final = "unverified"
+NOT_RECORDED: Final = "not-recorded"
+"""The service demands a verified identity, and it is unknown whether the applicant had one."""
+UNKNOWN_LIMIT: Final = "unknown-limit"
+"""Followed by the name of a granted field whose upper limit cannot be computed."""
+REPEAT: Final = "repeat"
+"""Followed by the number of another case with the same answers that count only once."""

@@ -1,0 +1,63 @@
+"""What an officer confirms before an approval. None of it forbids one, because only a person can judge it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from onehall.contracts.approval_warnings import NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store
+from services.cases.core.duplicate_claims.domain import pays_out
+from services.cases.core.duplicate_claims.queries import list_repeats
+from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.commands import lock_identity_status
+from services.cases.documents.applicant_identity.requirement import is_required
+from services.cases.documents.results.granted_fields import list_unknown_limits
+from services.cases.rules.workflow.case import Case, Change
+
+
+def require_confirmed(
+    tx: Transaction, item: ServiceItem, change: Change, granted: Mapping[str, Any], confirmed: Sequence[str] | None
+) -> Change:
+    """Return the approval with the confirmations that its history keeps. Raise `InvalidInput` with each warning that
+    is not `confirmed`. API clients that send no list approve without any."""
+    if confirmed is None:
+        return change
+    identity = list(_identity_warnings(tx, change.case))
+    limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
+    warnings = [*identity, *limits, *_repeat_warnings(tx, item, change.case)]
+    if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
+        raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
+    # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
+    details = dict(change.details)
+    if identity:
+        details["unverified"] = "confirmed"
+    if limits:
+        details["unknown_limit"] = "confirmed"
+    return replace(change, details=details)
+
+
+def _identity_warnings(tx: Transaction, case: Case) -> Iterator[str]:
+    """A city's whole backlog is not recorded, and officers who confirm every case stop reading. So that is a warning
+    only where the service demands a verified identity."""
+    status = lock_identity_status(tx, case)
+    if status == "unverified":
+        yield UNVERIFIED
+    is_demanded = case.item in tx.catalogue and is_required(tx.catalogue, case.item, tx.verified_identity)
+    if status == "not-recorded" and is_demanded:
+        yield NOT_RECORDED
+
+
+def _repeat_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterator[str]:
+    """One person often applies twice for a good reason, such as a lost card. So the same ID number is a warning only
+    where money is paid."""
+    if not tx.catalogue.counts_once(case.item):
+        return
+    for repeat in list_repeats(tx, case, store.load_form(tx.session, case.number)):
+        questions = [item.form.question(key) for key in repeat["answers"]]
+        is_same_person = any(question and question.kind == "id-number" for question in questions)
+        if pays_out(item.description) or not is_same_person:
+            yield f"{REPEAT}:{repeat['number']}"
