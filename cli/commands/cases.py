@@ -255,7 +255,10 @@ def _at_subscriber(
     if queue.name not in waits_since:
         return UNKNOWN
     oldest = waits_since[queue.name]
-    return WAITING if oldest and event.at >= oldest.replace(microsecond=0) else DONE
+    if oldest and event.at >= oldest.replace(microsecond=0):
+        return WAITING
+    # an event that has left the queue may be a dead letter
+    return UNKNOWN if dead is None else DONE
 
 
 def _reaches(event: Event, queue: topology.Queue) -> bool:

@@ -85,7 +85,9 @@ def _find() -> list[Finding]:
     )
     statuses = first["processes"]
     from_here = first["databases"] if isinstance(first["databases"], dict) else {}
-    held = first["locks"] if isinstance(first["locks"], list) else []
+    unseen_locks = [Finding(State.UNSEEN, "locks-unseen", {"service": ", ".join(topology.SERVICES)})]
+    locks = first["locks"] if isinstance(first["locks"], list) else unseen_locks
+    held = [finding for finding in locks if finding.state != State.UNSEEN]
     # these checks read tables. They come second, or they would wait for a lock, and count among those who wait
     seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel_checks.TIMEOUT_SECONDS
     tables: dict[str, Callable[[], object]] = {
@@ -98,7 +100,7 @@ def _find() -> list[Finding]:
     of_cases["formulas"] = doubtful_formulas.find
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
-    found = [*_about_disk(statuses), *held, *_about_alerts(), *_about_processes(statuses)]
+    found = [*_about_disk(statuses), *locks, *_about_alerts(), *_about_processes(statuses)]
     seen = dependency_reports.reported(statuses) if isinstance(statuses, list) else {}
     if isinstance(known := results["logins"], external_logins.Logins):
         seen = known.without_removed(seen)
@@ -116,7 +118,7 @@ def _find() -> list[Finding]:
     stored = [each for name in of_cases if isinstance(each := results[name], list)]
     found += [finding for each in stored for finding in each]
     found += [Finding(State.UNSEEN, "stored-unseen")] if len(stored) < len(of_cases) else []
-    found += known.findings() if isinstance(known, external_logins.Logins) else []
+    found += known.findings() if isinstance(known, external_logins.Logins) else [Finding(State.UNSEEN, "logins-unseen")]
     version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
     return [*root_causes.without_effects(found), version]
 

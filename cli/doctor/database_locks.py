@@ -51,13 +51,19 @@ _HOLDERS = text(
 
 
 def find() -> list[Finding]:
-    """Return a finding for each session that blocks others. Databases that do not respond are left out, because there
-    is a finding about them already."""
+    """Return a finding for each session that blocks others. A database whose locks cannot be read has one, too, since
+    it may still respond to simpler queries."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
     results = parallel_checks.run_all(
         {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
     )
-    return [finding for found in results.values() if not isinstance(found, Exception) for finding in found]
+    findings = []
+    for service, found in results.items():
+        if isinstance(found, Exception):
+            findings.append(Finding(State.UNSEEN, "locks-unseen", {"service": service}))
+        else:
+            findings += found
+    return findings
 
 
 def _check_database(service: str) -> list[Finding]:

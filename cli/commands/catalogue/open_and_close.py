@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 from collections import Counter
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from typing import Final
 
 import click
@@ -132,10 +131,14 @@ def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:
     # publishing also works with the database of `cases` alone
     if not os.environ.get("ONEHALL_IDENTITY_DATABASE_URL"):
         return
-    with suppress(SystemExit, ServiceUnavailable):
+    try:
         staffed = _staffed(city_context.read_directory(None)[0], items)
-        line = translate("warning: people can apply for {code}, but it has no officer; add one at /operator/staff")
-        print_errors(line.format(code=item.code) for item in items if item.is_online and item not in staffed)
+    except (SystemExit, ServiceUnavailable):
+        if any(item.is_online for item in items):
+            print_errors([translate("warning: could not check whether the open items have officers")])
+        return
+    line = translate("warning: people can apply for {code}, but it has no officer; add one at /operator/staff")
+    print_errors(line.format(code=item.code) for item in items if item.is_online and item not in staffed)
 
 
 def _staffed(directory: Directory, items: Sequence[ServiceItem]) -> set[ServiceItem]:

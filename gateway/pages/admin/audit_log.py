@@ -38,12 +38,12 @@ async def show_overview(page: ThisPage) -> Response:
     return page.render("admin/audit_log.html", **shown, bursts=await _count_bursts(page))
 
 
-async def _count_bursts(page: Page) -> int:
-    """Return how many bursts wait for the auditor. A burst is many ratings that have arrived at once. Return 0 if
+async def _count_bursts(page: Page) -> int | None:
+    """Return how many bursts wait for the auditor. A burst is many ratings that have arrived at once. Return None if
     `rating` does not respond, so that the rest of the overview is still shown."""
     with suppress(ServiceUnavailable, InternalError):
         return int(await page.call_as_oneself(rating.count_bursts))
-    return 0
+    return None
 
 
 @router.get("/staff")

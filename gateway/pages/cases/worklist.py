@@ -82,7 +82,7 @@ async def _page(
         sort = LIMIT
     work, others = await asyncio.gather(_list(page, chosen, cursor, assigned, sort), _other_work(page))
     known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.request.app.state.zone
-    page.work_counts = work_badges.from_worklist(counts | others)
+    page.work_counts = work_badges.from_worklist(counts | (others or {}))
     is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
     return page.render(
         "cases/worklist.html",
@@ -108,6 +108,7 @@ async def _page(
         has_answered=has_answered,
         just_granted=await approval_fields.just_granted(page),
         done=just_decided(page.request.query_params),
+        is_other_work_unknown=others is None,
         is_unticked=status != 200,
     )
 
@@ -162,15 +163,15 @@ def _versions_in(posted: FormData) -> dict[str, int]:
     return {number: int(version) for number, _, version in ticked if version.isdecimal() and len(version) < 10}
 
 
-async def _other_work(page: Page) -> dict[str, int]:
+async def _other_work(page: Page) -> dict[str, int] | None:
     """Return how many messages and bad ratings wait for the department. `rating` is asked at most once in
-    `COUNTS_SECONDS`, however many officers look. If it does not respond, return nothing, and the page shows the cases
-    without these numbers."""
+    `COUNTS_SECONDS`, however many officers look. If it does not respond, return None, and the page shows the cases
+    and says that these numbers are unknown."""
     cache: TimedCache[dict[str, int]] = page.request.app.state.work_counts
     try:
         return await cache.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
     except (ServiceUnavailable, InternalError):
-        return {}
+        return None
 
 
 def _capped(count: int) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Final
 
 from fastapi import APIRouter
@@ -43,10 +42,13 @@ async def show_companies(page: ThisPage) -> Response:
 async def _show(page: Page, errors: dict[str, str] | None = None, code: str = "") -> Response:
     found = await page.call(identity.list_companies)
     waiting: dict[str, int] = {}
+    is_waiting_unknown = False
     if found["memberships"] and not errors:
-        # the list is of use without the counts
-        with suppress(ServiceUnavailable):
+        try:
             waiting = await page.call(notify.get_waiting_by_company)
+        except ServiceUnavailable:
+            # the list is of use without the counts
+            is_waiting_unknown = True
     ordered = sorted(found["memberships"], key=lambda each: (not each["is_invitation"], each["company"] not in waiting))
     params = page.request.query_params
     q = params.get("q", "").strip()
@@ -54,6 +56,7 @@ async def _show(page: Page, errors: dict[str, str] | None = None, code: str = ""
         "companies/list.html",
         422 if errors else 200,
         found=found,
+        is_waiting_unknown=is_waiting_unknown,
         shown=[each for each in ordered if q.upper() in f"{each['name']} {each['credit_code']}".upper()],
         q=q,
         waiting=waiting,

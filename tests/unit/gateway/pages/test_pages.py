@@ -806,6 +806,14 @@ def test_escalated_tab_is_shown_only_if_the_worklist_has_escalations() -> None:
     assert "escalated" not in response.text
 
 
+@pytest.mark.parametrize("counts", [{}, ServiceUnavailable("rating")])
+def test_the_worklist_says_if_other_work_cannot_be_counted(counts) -> None:
+    answers = {"cases.list_work": {"items": [], "next": None}, "rating.get_work_counts": counts}
+    _, client = signed_in(answers, roles=["officer"])
+    shown = client.get("/work", headers={"Accept-Language": "en"}).text
+    assert ("It is not known right now" in shown) is (counts != {})
+
+
 @pytest.mark.parametrize(("following", "leads_to"), [("OH-2", "/cases/OH-2"), (None, "/work")])
 def test_an_officer_goes_on_to_the_next_case_or_back_to_the_list(following: str | None, leads_to: str) -> None:
     rpc, client = signed_in({"cases.get_next_work": following}, roles=["officer"])

@@ -17,6 +17,7 @@ from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,
+    ServiceUnavailable,
     SignInRefused,
     SignInTooOld,
     TooManyAttempts,
@@ -235,6 +236,13 @@ def test_the_service_decides_who_may(address):
 def test_anonymous_user_is_redirected_to_sign_in(address):
     gateway = make_gateway_client(FakeRpc({}))
     assert "/login/start" in gateway.get(address, headers=PAGE).headers["location"]
+
+
+@pytest.mark.parametrize("bursts", [0, ServiceUnavailable("rating")])
+def test_bursts_that_cannot_be_counted_are_not_shown_as_none(bursts):
+    rpc, gateway = at("auditor", get_audit_overview=OVERVIEW)
+    rpc.answers["rating.count_bursts"] = bursts
+    assert ("It is not known right now" in gateway.get("/auditor/", headers=PAGE).text) is (bursts != 0)
 
 
 def test_broken_hash_chain_is_reported():

@@ -3,7 +3,7 @@
 import pytest
 
 from onehall.contracts.actors import MANDATE
-from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable
 from tests.support.gateway.fakes import make_token
 from tests.support.gateway.sessions import acting, acting_for, signed_in, web_session
 
@@ -43,3 +43,14 @@ def test_a_link_to_a_case_tells_a_member_what_to_do(count: int, heading: str) ->
     page = client.get("/cases/1", headers={"Accept": "text/html", "Accept-Language": "en"})
     assert page.status_code == 404
     assert f">{heading}</h1>" in page.text
+
+
+@pytest.mark.parametrize("waiting", [{}, ServiceUnavailable("notify")])
+def test_the_list_says_if_it_cannot_tell_what_waits(waiting: object) -> None:
+    membership = {"id": "m-1", "company": "company:1", "name": "好味餐饮", "credit_code": "91511602MA0000001P"}
+    membership |= {"role": "handler", "is_invitation": False}
+    found = {"memberships": [membership], "is_enabled": True, "has_register": False}
+    _, gateway = signed_in({"identity.list_companies": found, "notify.get_waiting_by_company": waiting})
+    shown = gateway.get("/account/companies", headers={"Accept-Language": "en"}).text
+    assert "好味餐饮" in shown
+    assert ("We cannot tell right now" in shown) is (waiting != {})

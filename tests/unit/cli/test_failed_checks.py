@@ -1,0 +1,41 @@
+"""A check that has failed is reported as such, and never as one that has found nothing."""
+
+from types import SimpleNamespace
+
+from cli.commands import cases
+from cli.commands.catalogue import open_and_close
+from cli.common import parallel_checks
+from cli.common.output import State
+from cli.doctor import command, database_locks
+from onehall.contracts.errors import ServiceUnavailable
+
+
+def fail(*_):
+    raise ServiceUnavailable("identity")
+
+
+def test_locks_that_cannot_be_read_are_unseen(monkeypatch):
+    monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", "postgresql://unused")
+    monkeypatch.setattr(database_locks, "_check_database", fail)
+    found = [(finding.state, finding.code, finding.values) for finding in database_locks.find()]
+    assert (State.UNSEEN, "locks-unseen", {"service": "cases"}) in found
+
+
+def test_doctor_names_each_check_that_has_timed_out(monkeypatch):
+    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
+    monkeypatch.setattr(parallel_checks, "run_all", lambda checks, *_: dict.fromkeys(checks, TimeoutError()))
+    unseen = {finding.code for finding in command._find() if finding.state == State.UNSEEN}
+    assert {"locks-unseen", "logins-unseen", "ends-unseen", "stored-unseen"} <= unseen
+
+
+def test_an_event_is_not_done_while_the_dead_letters_are_unknown():
+    event, queue, published = SimpleNamespace(id="e-1"), SimpleNamespace(name="q"), SimpleNamespace(webhooks={})
+    states = [cases._at_subscriber(event, queue, published, dead, {"q": None}) for dead in ({}, None)]
+    assert states == [cases.DONE, cases.UNKNOWN]
+
+
+def test_publishing_says_that_officers_could_not_be_checked(monkeypatch, capsys):
+    monkeypatch.setenv("ONEHALL_IDENTITY_DATABASE_URL", "postgresql://unused")
+    monkeypatch.setattr(open_and_close.city_context, "read_directory", fail)
+    open_and_close.warn_of_missing_officers([SimpleNamespace(is_online=True)])
+    assert "could not check" in capsys.readouterr().err
