@@ -97,6 +97,8 @@ class CaseRow(CaseView):
     finding: NotRequired[FindingDetails]
     # a partner's list
     missing: NotRequired[list[dict[str, Any]]]
+    # the worklists of the department's own cases
+    applicant_label: NotRequired[str | None]
     # the worklist of open cases
     lacking: NotRequired[int]
     working_days_left: NotRequired[int | None]
@@ -260,6 +262,7 @@ class StaffFields(TypedDict):
     repeats: list[dict[str, Any]]
     differs_from_account: list[str]
     filed_by: NotRequired[FiledBy]
+    applicant_label: NotRequired[str | None]
     unanswered: list[str]
     decisions: list[str]
     texts: NotRequired[list[dict[str, Any]]]

@@ -66,6 +66,8 @@ CHOSE_COMPANY = "onehall_company"
 """The cookie that says that the visitor last chose a company, not a person. The id of an ended membership does not
 tell, and each has its own page for explaining the end."""
 WORK_COUNTS = "onehall_work"
+JUST_DECIDED = "onehall_decided"
+"""The cookie that says for a minute whose case an officer has just decided (`gateway.pages.cases.just_decided`)."""
 UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.layout.unread_badge`)."""
@@ -85,6 +87,7 @@ SESSION_COOKIES = (
     CHOSE_COMPANY,
     UNREAD,
     WORK_COUNTS,
+    JUST_DECIDED,
     NEW_TEXT_SIZE,
 )
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,

@@ -18,6 +18,7 @@ from gateway.pages.cases import (
     approval_fields,
     certificate_conflict,
     filed_by,
+    just_decided,
     refusal_confirmation,
     result_file,
     second_officer_panel,
@@ -101,6 +102,8 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     return {
         "history": file["history"],
         "filed_by": file.get("filed_by"),
+        "applicant_label": file.get("applicant_label"),
+        "applicant_field": just_decided.APPLICANT_FIELD,
         "compared": filed_by.group_comparisons(file, page.translate),
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
@@ -366,5 +369,5 @@ def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, An
         "section": "/work",
         "from_list": from_list,
         "list_at": worklist.url_of(from_list),
-        "done": worklist.just_decided(params),
+        "done": just_decided.find_decision(page),
     }

@@ -15,7 +15,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.cache import TimedCache
-from gateway.pages.cases import approval_fields, refusal_confirmation
+from gateway.pages.cases import approval_fields, just_decided
 from gateway.pages.cases.worklist_rows import rows_of
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, rating
@@ -34,6 +34,8 @@ SHOWN = (
 )
 NOT_ASSIGNED = ("to-check", "to-confirm", "opinions", DONE)
 """The worklists that have more than open cases of the department. Nobody can be assigned to these."""
+WITHOUT_APPLICANTS = ("opinions", DONE)
+"""The worklists whose cases may be another department's."""
 IF_ANY = ("to-call", "to-confirm", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
 RETIRED = ("late",)
@@ -42,7 +44,7 @@ LIMIT, FILED = "limit", "filed"
 """The two orders: the most urgent case first, or the newest."""
 MAX_COUNTED = 99
 COUNTS_SECONDS: Final = 5
-_NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
+_MAX_SHORT_LABEL: Final = len("欧阳**")
 _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
 
 
@@ -90,6 +92,8 @@ async def _page(
         rows=rows_of(page, work["items"], is_open=is_open),
         next_cursor=work["next"],
         is_open=is_open,
+        has_long_names=any(len(case.get("applicant_label") or "") > _MAX_SHORT_LABEL for case in work["items"]),
+        has_applicants=chosen not in WITHOUT_APPLICANTS,
         shown=chosen,
         cursor=cursor,
         assigned=assigned,
@@ -107,8 +111,8 @@ async def _page(
         left=left,
         has_answered=has_answered,
         just_granted=await approval_fields.just_granted(page),
-        done=just_decided(page.request.query_params),
         is_other_work_unknown=others is None,
+        done=just_decided.find_decision(page),
         is_unticked=status != 200,
     )
 
@@ -209,19 +213,15 @@ async def redirect_to_next_case(page: Page, number: str, did: str, posted: FormD
     params = {"did": did, "before": number}
     if did in approval_fields.APPROVALS and any(text_in(posted, name) for name in approval_fields.names_in(posted)):
         params[approval_fields.CONFIRM] = "1"
-    return _redirect_to(following, list_in(posted), params)
+    response = _redirect_to(following, list_in(posted), params)
+    just_decided.remember_applicant(page, response, number, posted)
+    return response
 
 
 def _redirect_to(
     number: str | None, from_list: dict[str, str], params: Mapping[str, str] = MappingProxyType({})
 ) -> Response:
     return RedirectResponse(_with_query(f"/cases/{number}" if number else "/work", {**from_list, **params}), 303)
-
-
-def just_decided(params: Mapping[str, str]) -> dict[str, str] | None:
-    """Return the `event` and the case `number` of the decision from which `redirect_to_next_case` has led here."""
-    event, before = refusal_confirmation.EVENTS.get(params.get("did", "")), params.get("before", "")
-    return {"event": event, "number": before} if event and _NUMBER.fullmatch(before) else None
 
 
 def list_in(params: Mapping[str, Any] | FormData) -> dict[str, str]:

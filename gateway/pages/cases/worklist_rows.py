@@ -22,6 +22,7 @@ class Row(NamedTuple):
     number: str
     tick_label: str
     item: str
+    applicant: str
     filed: str
     progress: Progress | None
 
@@ -35,6 +36,7 @@ def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
             case["number"],
             t("work.tick", number=case["number"]),
             t.pick(case["item_name"]),
+            case.get("applicant_label") or t("filed-by.not-recorded"),
             t.date_of(case["submitted_at"], zone),
             _progress(page, case) if is_open else None,
         )

@@ -44,7 +44,7 @@ from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
-from services.cases.documents.applicant_identity.queries import get_filed_by
+from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
@@ -381,7 +381,8 @@ def _for_staff(
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": duplicate_claims.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
-        "filed_by": get_filed_by(tx, found),
+        "filed_by": (filed_by := get_filed_by(tx, found)),
+        "applicant_label": get_applicant_label(tx, found, filed_by),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),

@@ -1,8 +1,8 @@
 """The beneficiary's name: whom a case is about, for the lists and messages of its applicant. Parents apply for each of
 their children.
 
-It is the first name that the result states, or the one that the item names (`named_by`). Staff's lists and events name
-nobody. A company's case has the company's name instead of that of the member who filed it, who may have left.
+It is the first name that the result states, or the one that the item names (`named_by`). Staff's lists and events never
+have it. A company's case has the company's name instead of that of the member who filed it, who may have left.
 """
 
 from __future__ import annotations

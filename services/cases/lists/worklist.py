@@ -23,6 +23,7 @@ from services.cases.casework.second_officer_confirmation.queries import list_wai
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
+from services.cases.documents.applicant_identity import applicant_label
 from services.cases.documents.declarations.queries import list_to_check
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.lists import officers, store
@@ -90,16 +91,21 @@ _COUNT: Final = Prepared(
     ),
 )
 _PAGE_EXTRAS: Final = CombinedQuery(
-    "beside_worklist", counts=_COUNT, officers=officers.LIST, papers=outstanding_requests.PROVIDED_DOCUMENTS
+    "beside_worklist",
+    counts=_COUNT,
+    officers=officers.LIST,
+    papers=outstanding_requests.PROVIDED_DOCUMENTS,
+    applicants=applicant_label.SOURCES,
 )
 _PAGE_EXTRAS_FOR_SUPERVISORS: Final = CombinedQuery(
     "beside_supervisors_worklist",
     counts=_COUNT,
     officers=officers.WITH_STATISTICS,
     papers=outstanding_requests.PROVIDED_DOCUMENTS,
+    applicants=applicant_label.SOURCES,
 )
-"""What a page shows beside its list: how many cases are in the others, the colleagues, and which documents the
-applicants of the listed cases have provided."""
+"""What a page shows beside its list: how many cases are in the others, the colleagues, who the applicants of the
+listed cases are, and which documents they have provided."""
 
 
 def list_work(
@@ -123,7 +129,8 @@ def list_work(
     (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
     opinion (`services.cases.casework.consultations`). `done` is what the actor has done today (`done_today`).
     `assigned` is the account of an officer, and limits the list to their cases, or to what they have done. If `sort` is
-    `filed`, open cases are listed with the newest first.
+    `filed`, open cases are listed with the newest first. Rows have an `applicant_label`, except in `opinions` and
+    `done`, whose cases may be another department's.
 
     `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
     one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
@@ -144,14 +151,19 @@ def list_work(
         response = consultations.list_waiting(tx, cursor, limit)
     else:
         response = list_done(tx, assigned, cursor, limit)
-    return response | _extras_view(tx, _load_extras(tx, ()))
+    labelled = response["items"] if shown in (TO_CHECK, TO_CONFIRM) else []
+    found = _load_extras(tx, (), [row["number"] for row in labelled])
+    labels = applicant_label.list_labels(tx, found["applicants"])
+    for row in labelled:
+        row["applicant_label"] = labels.get(row["number"])
+    return response | _extras_view(tx, found)
 
 
-def _load_extras(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[dict[str, Any]]]:
+def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -> Mapping[str, list[dict[str, Any]]]:
     statement = _PAGE_EXTRAS_FOR_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _PAGE_EXTRAS
     limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
     me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
-    values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed)}
+    values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed), "labelled": labelled}
     return statement.execute(tx.session, values)
 
 
@@ -198,7 +210,8 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     size, after = require_limit(limit), _position(list_filters, cursor)
     rows = store.list_cases(tx.session, _scope(tx), list_filters, None, after, size + 1)
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
-    found = _load_extras(tx, rows[:size])
+    found = _load_extras(tx, rows[:size], [case.number for case in rows[:size]])
+    labels = applicant_label.list_labels(tx, found["applicants"])
     lacking = outstanding_requests.lacking(tx, rows[:size], found["papers"])
     today = day_of(tx.now)
     # many cases of a list end on the same day
@@ -208,6 +221,7 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
         row: CaseRow = {
             **case_view(case, tx.catalogue),
             **assignable_officers.assigned_view(case, tx.actor, names),
+            "applicant_label": labels.get(case.number),
             "lacking": len(lacking[case.number]),
             "working_days_left": _days_left(case, days_until),
         }

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import browser, follow, visiting  # noqa: F401 - fixtures
-from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME
+from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME, documents_of
 from tests.support.gateway.staff_case import PAGE, staff, with_worklist
 from tests.variants import long
 
@@ -25,6 +25,7 @@ TO_DECIDE = {
     "actions": ["approve", "refuse", "request_correction", "suspend"],
     "decisions": ["accept_and_approve"],
 }
+SCAN = '<svg xmlns="http://www.w3.org/2000/svg" width="1240" height="1754"/>'
 IS_UNCOVERED = """element => {
     const box = element.getBoundingClientRect();
     return [box.top + 2, box.bottom - 2].every(
@@ -37,6 +38,9 @@ def showing(browser, gateway, url, width, height):  # noqa: F811
     def respond(route):
         request = route.request
         headers = {name: value for name, value in request.headers.items() if name in ("accept", "content-type")}
+        if request.url.endswith("/pages/1"):
+            route.fulfill(content_type="image/svg+xml", body=SCAN)
+            return
         # the gateway needs an event loop, and Playwright has this thread's
         sent = {"content": request.post_data_buffer, "headers": headers}
         response = thread.submit(gateway.request, request.method, request.url, **sent).result()
@@ -76,14 +80,78 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
         assert len(fields) > len(FIELDS)
         for field in fields:
             field.focus()
-            assert field.evaluate(IS_UNCOVERED), field.get_attribute("name")
+            # with scripts, people see a file picker's button instead of its input
+            shown = field.locator("xpath=following-sibling::label") if field.get_attribute("type") == "file" else field
+            assert shown.evaluate(IS_UNCOVERED), field.get_attribute("name")
         assert page.locator(".oh-desk__bar").evaluate("bar => bar.scrollHeight <= bar.clientHeight")
 
 
+COMPANY = "广安市广安区思源现代农业综合开发有限责任公司"
+VERIFIED = {"name": "陈晓明", "verification": {"method": "registry", "at": "2026-01-05T02:00:00+00:00"}}
+BY_PERSON = {
+    "identity": "verified",
+    "route": "self",
+    "person": VERIFIED,
+    "company": None,
+    "agent": None,
+    "comparisons": {"full_name": "same"},
+}
+BY_COMPANY = BY_PERSON | {"person": None, "company": COMPANY, "agent": VERIFIED}
+BY_UNVERIFIED = BY_PERSON | {
+    "identity": "unverified",
+    "person": VERIFIED | {"verification": None},
+    "comparisons": {"full_name": "not-compared"},
+}
+
+
+def case_of_imported_guide(filed_by, missing):
+    """An imported guide has a long name and many materials. None of them is linked to an answer, and the office may
+    attach a file as the result."""
+    codes = [f"m-{index}" for index in range(19)]
+    material = dict.fromkeys(NAME, "申请人所在单位出具的在职证明及营业执照副本")
+    name = dict.fromkeys(NAME, "设立、变更、延续、注销民办非学历职业技能培训机构")
+    scan = {"name": "scan.png", "length": 9, "received": 9, "status": "clean", "fault": None, "media_type": "image/png"}
+    lacking = codes[len(codes) - missing :]
+    entries = [
+        {"code": code, "types": ["png"], "files": [] if code in lacking else [scan | {"id": code}]} for code in codes
+    ]
+    documents = [{"code": code, "name": material, "required": True, "source": "applicant"} for code in codes]
+    return {
+        "item": ITEM | {"name": name, "documents": documents, "result": {"name": NAME, "electronic": False}},
+        "case": CASE | {"item_name": name, "due": CASE["due"] | {"state": "running", "on": "2026-11-03"}},
+        "documents": documents_of(*entries, missing=lacking),
+        "choices": {"request_correction": codes},
+        "decisions": ["accept_and_approve", "accept_and_refuse"],
+        "filed_by": filed_by,
+    }
+
+
+@pytest.mark.parametrize("language", ["zh-Hans", "en"])
+@pytest.mark.parametrize(
+    ("filed_by", "missing", "name"),
+    [(BY_PERSON, 0, "陈晓明"), (BY_PERSON, 12, "陈晓明"), (BY_COMPANY, 0, COMPANY), (BY_UNVERIFIED, 1, "陈晓明")],
+    ids=["complete", "many-missing", "company", "unverified"],
+)
+def test_the_first_screen_has_applicant_checks_answers_and_documents(browser, filed_by, missing, name, language):  # noqa: F811
+    _, gateway = staff(file=case_of_imported_guide(filed_by, missing))
+    # the line about the previous decision takes room, too
+    url = f"{PAGE}?lang={language}&did=approve&before=OH-0"
+    with showing(browser, gateway, url, 1366, 650) as page:
+        expect(page.locator("#filed-by")).to_contain_text(name)
+        for part in (".oh-done", "#filed-by", ".oh-first", ".oh-decisions", ".oh-proof__name", ".oh-proof__answers dd"):
+            expect(page.locator(part).first).to_be_in_viewport(ratio=1)
+        picture = page.locator(".oh-paper__page").first.bounding_box()
+        answer = page.locator(".oh-proof__answers dd").first.bounding_box()
+        assert picture["y"] < 650 - 40
+        assert picture["x"] + picture["width"] <= answer["x"]
+
+
+@pytest.mark.parametrize("label", ["欧阳**", COMPANY], ids=["person", "company"])
 @pytest.mark.parametrize("language", ["zh-Hans", long("en")])
-def test_twenty_cases_of_the_worklist_fit_a_laptop(browser, language):  # noqa: F811
+def test_twenty_cases_of_the_worklist_fit_a_laptop(browser, language, label):  # noqa: F811
     name = {tag: text * 8 for tag, text in NAME.items()}
     row = CASE | {"number": "202612270000000019", "item_name": name, "working_days_left": 12, "lacking": 2}
+    row |= {"applicant_label": label}
     _, gateway = with_worklist([row | {"assigned": "colleague", "assigned_name": "欧阳建国"}] * 21)
     with showing(browser, gateway, f"/work?lang={language}", 1366, 768) as page:
         expect(page.locator(".oh-work__row").nth(19)).to_be_in_viewport(ratio=1)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from onehall.contracts.identity_verification import Comparison, FiledBy
+from onehall.contracts.identity_verification import Comparison, FiledBy, Filer
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
 from services.cases.documents.applicant_identity.account_comparison import list_comparable
+from services.cases.documents.applicant_identity.applicant_label import label_answers, label_filer
 from services.cases.documents.applicant_identity.filer import unknown_filer
 
 
@@ -23,3 +24,11 @@ def get_filed_by(tx: Transaction, found: LoadedCase) -> FiledBy:
         comparisons[field] = "differs"
     filer = record["filer"] if record else unknown_filer()
     return {**filer, "comparisons": comparisons}
+
+
+def get_applicant_label(tx: Transaction, found: LoadedCase, filer: Filer) -> str | None:
+    """Return the label that the case has in the worklist."""
+    case = found.case
+    if found.filer is not None:
+        return label_filer(filer)
+    return label_answers(case.applicant, tx.item(case.item, case.item_version).description.get("form", {}), found.form)

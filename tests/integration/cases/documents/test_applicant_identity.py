@@ -9,7 +9,7 @@ from sqlalchemy import text
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import VERIFIED_APPLICANT, VERIFIED_IDENTITY, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
-from services.cases.casework.case_file import get_case, get_history
+from services.cases.casework.case_file import get_case, get_case_file, get_history
 from services.cases.casework.one_step_decision import decide_at_once
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents.applicant_identity.requirement import is_required
@@ -19,6 +19,7 @@ from services.cases.filing.application_payload import Application
 from services.cases.filing.joint import application_checks as joint_checks
 from services.cases.filing.joint.commands import submit_joint_case
 from services.cases.filing.submission import submit_case
+from services.cases.lists.worklist import list_work
 from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.transactions import SHIPPED, opened
 
@@ -33,6 +34,13 @@ VERIFIED = {
     "verification": BY_REGISTRY,
 }
 ABSENT = VERIFIED | {"verification": None}
+COMPANY = {
+    "name": "广安思源农业有限公司",
+    "credit_code": "91511602MA62B4XK7Q",
+    "address": "金安大道1号",
+    "representative": None,
+    "is_deregistered": False,
+}
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 AS_AGENT = {"act": "son", "mandate": Mandate(item=ITEM)}
@@ -119,6 +127,25 @@ def test_the_record_is_encrypted_and_only_for_staff(office):
     with office.database.transaction() as session:
         stored = session.execute(text("SELECT content FROM case_filers WHERE number = :n"), {"n": number}).scalar_one()
     assert "周小梅".encode() not in bytes(stored)
+
+
+@pytest.mark.parametrize(
+    ("account", "how", "label"),
+    [
+        (UNVERIFIED, {}, "周**"),
+        (VERIFIED | {"name": "欧阳建国"} | agent(BY_REGISTRY), AS_AGENT, "欧阳**"),
+        (VERIFIED | {"company": COMPANY} | agent(BY_REGISTRY), {}, COMPANY["name"]),
+        (None, {}, FORM["full_name"][0] + "**"),
+    ],
+    ids=["person", "by-agent", "company", "not-recorded"],
+)
+def test_the_worklist_has_only_a_family_name_or_a_company(office, account, how, label):
+    number = office.file(account, **how)
+    listed = office.run(OFFICER, list_work, "all", None, 100, None, sort="filed")["items"]
+    [row] = [row for row in listed if row["number"] == number]
+    assert row["applicant_label"] == label
+    assert not [name for name in ("周小梅", "欧阳建国", "王小海", FORM["full_name"]) if name in str(row)]
+    assert office.run(OFFICER, get_case_file, number)["applicant_label"] == label
 
 
 def test_an_approval_for_an_unverified_applicant_waits_for_a_confirmation(office):

@@ -46,3 +46,21 @@ def test_after_the_last_decision_the_worklist_says_what_was_decided() -> None:
     url = gateway.post(SENT_TO, data={"_version": "1", "next": "accept"}).headers["location"]
     accepted = CATALOGUES["en"].office_word("event", "case.accepted")
     assert re.search(f'role="status">{accepted} · <a [^>]*href="/cases/OH-1"', gateway.get(url, headers=ENGLISH).text)
+
+
+def test_the_worklist_names_applicants_and_says_which_are_unknown() -> None:
+    _, gateway = with_worklist([CASE | {"applicant_label": "<陈>**"}, CASE | {"applicant_label": None}, CASE])
+    page = gateway.get("/work", headers=ENGLISH).text
+    assert re.findall(r'"oh-work__applicant"[^>]*>([^<]+)', page) == ["&lt;陈&gt;**", "Not recorded", "Not recorded"]
+
+
+def test_the_last_decision_says_whose_case_it_was_without_a_name_in_the_url() -> None:
+    rpc, gateway = with_worklist([])
+    file: dict[str, Any] = rpc.answers["cases.get_case_file"]
+    rpc.answers["cases.get_case_file"] = file | {"applicant_label": "陈**"}
+    [label] = re.findall(r'name="_applicant" value="([^"]+)"', gateway.get("/cases/OH-1").text)
+    there = gateway.post(SENT_TO, data={"next": "accept", "_version": "1", "_applicant": label}).headers["location"]
+    assert there == "/cases/OH-2?did=accept&before=OH-1"
+    for url in (there, "/work?did=accept&before=OH-1"):
+        assert "Accepted · <strong>陈**</strong> · <a" in gateway.get(url, headers=ENGLISH).text
+    assert "Accepted · <a" in gateway.get("/work?did=accept&before=OH-7", headers=ENGLISH).text

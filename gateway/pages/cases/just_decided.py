@@ -1,0 +1,47 @@
+"""Tells an officer, above the next case, what they have just decided and whose case it was.
+
+The URL has the action and the case number. The applicant's label must not be in a URL, and reading the case again would
+be another RPC, so the form of the decision posts it, and a cookie carries it across the redirect.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Final, NamedTuple
+from urllib.parse import quote, unquote
+
+from starlette.datastructures import FormData
+from starlette.responses import Response
+
+from gateway.auth.sessions import JUST_DECIDED
+from gateway.pages.cases import refusal_confirmation
+from gateway.web.page import Page, text_in
+
+APPLICANT_FIELD: Final = "_applicant"
+_MAX_AGE_SECONDS: Final = 60
+_MAX_LABEL_LENGTH: Final = 100
+_NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
+
+
+class Decision(NamedTuple):
+    event: str
+    number: str
+    applicant: str
+    """Empty if it is not known."""
+
+
+def remember_applicant(page: Page, response: Response, number: str, posted: FormData) -> None:
+    if label := text_in(posted, APPLICANT_FIELD)[:_MAX_LABEL_LENGTH]:
+        page.cookies.set(response, JUST_DECIDED, quote(f"{number}:{label}", safe=""), _MAX_AGE_SECONDS)
+
+
+def find_decision(page: Page) -> Decision | None:
+    """Return the decision from which `worklist.redirect_to_next_case` has led here."""
+    query = page.request.query_params
+    event = refusal_confirmation.EVENTS.get(query.get("did", ""))
+    number = query.get("before", "")
+    if not event or not _NUMBER.fullmatch(number):
+        return None
+    # another tab may have decided another case since
+    remembered, _, label = unquote(page.cookies.read(page.request, JUST_DECIDED) or "").partition(":")
+    return Decision(event, number, label if remembered == number else "")
