@@ -9,7 +9,7 @@ from starlette.responses import Response
 
 from gateway.web.confirm_page import Confirmation, fields_of, render_confirmation
 from gateway.web.page import Page
-from onehall.contracts.approval_warnings import NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from onehall.contracts.approval_warnings import NEGATIVE, NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
 from onehall.contracts.errors import InvalidInput
 
 _FIELD: Final = "_confirmed"
@@ -17,6 +17,7 @@ _TEXTS: Final = {
     UNVERIFIED: "filed-by.confirm-risk",
     NOT_RECORDED: "filed-by.confirm-not-recorded",
     UNKNOWN_LIMIT: "approval-warning.unknown-limit",
+    NEGATIVE: "approval-warning.negative",
     REPEAT: "approval-warning.repeat",
 }
 

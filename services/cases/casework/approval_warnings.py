@@ -6,7 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from onehall.contracts.approval_warnings import NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from onehall.contracts.approval_warnings import NEGATIVE, NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
@@ -28,7 +29,9 @@ def require_confirmed(
         return change
     identity = list(_identity_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
-    warnings = [*identity, *limits, *_repeat_warnings(tx, item, change.case)]
+    fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
+    negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
+    warnings = [*identity, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats

@@ -166,6 +166,14 @@ def test_a_limit_that_is_kept_or_not_asked_blocks_nothing(cases_database, limit,
     assert office.read(number)["granted"] == {"pay": "800.00"}
 
 
+def test_a_negative_amount_is_granted_only_after_a_confirmation(cases_database):
+    office = limited_by(cases_database, "refund")
+    number = office.accepted(LICENCE, has_refund=True, refund="9000")
+    assert office.approval_errors(number, granted={}, confirmed=[]) == [("/confirmed", "confirm")]
+    office.act(number, "approve", granted={}, confirmed=["negative:pay"])
+    assert office.read(number)["granted"] == {"pay": "-100.00"}
+
+
 def test_a_value_that_identifies_a_person_is_never_public(cases_database):
     fields = {name: {"title": name, "public": True, "identifies": name == "holder"} for name in ("holder", "scope")}
     source = subsidy_source()
