@@ -139,7 +139,7 @@ def test_a_password_reset_works_and_can_be_disowned_later(browser, base, platfor
         give_code(page, somebody)
         prove_phone(page, somebody)
         set_password(page, somebody.password)
-        follow(page.get_by_role("link", name=translate("sign-in.link")).last)
+        follow(page.get_by_role("button", name=translate("sign-in.link")))
         sign_in(page, somebody.username, somebody.password)
         page.goto("/account/")
         expect(page.locator("h1")).to_have_text(translate("account.title"))

@@ -41,7 +41,7 @@ def test_registering_in_the_middle_of_an_application_returns_to_it(browser, base
         challenge = refused.headers["www-authenticate"]
         assert 'error="insufficient_user_authentication"' in challenge
         assert 'acr_values="2"' in challenge
-        follow(page.get_by_role("link", name=translate("identity.check")))
+        follow(page.get_by_role("button", name=translate("identity.check")))
         press(page, "identity.check")
         expect(page.get_by_role("alert")).to_contain_text(translate("registry.unavailable"))
         page.locator("#number").fill(new_number(1990))

@@ -31,7 +31,7 @@ def test_a_correction_is_one_click_away(browser, base, asked, language, scripts)
         page.goto("/")
         row = page.locator(".oh-waiting .oh-row").filter(has=page.locator(f'a[href="/cases/{asked}/correct"]'))
         expect(row.locator("time")).to_be_visible()
-        follow(row.get_by_role("link", name=translate("waiting-button.correct")))
+        follow(row.get_by_role("button", name=translate("waiting-button.correct")))
         expect(page).to_have_url(f"{base}/cases/{asked}/correct")
         expect(page.get_by_role("button", name=translate("correct.submit"))).to_be_visible()
 

@@ -34,7 +34,7 @@ def published(onehall, platform, tmp_path):
 
 def enter_bundle(page):
     editor = Editor(page)
-    editor.follow(page.get_by_role("link", name=t("new-item.bundle")))
+    editor.follow(page.get_by_role("button", name=t("new-item.bundle")))
     editor.type(editor.field("item-field.name"), NAME)
     editor.follow(page.get_by_role("button", name=t("new-item.begin")))
     for code, source in part_sources().items():

@@ -141,7 +141,7 @@ def test_staff_set_up_a_second_factor_before_they_come_in_and_keep_it(browser, s
         sign_in(page, officer.username, PASSWORD)
         page.locator("#code").fill(pyotp.TOTP(page.locator(".oh-secret").inner_text()).now())
         press(page, "form-post.button")
-        page.get_by_role("link", name=translate("factor.recovery-kept")).click()
+        page.get_by_role("button", name=translate("factor.recovery-kept")).click()
         expect_security(page)
         expect(page.get_by_text(translate("rule.lastFactor"))).to_be_visible()
         expect(page.locator("form[action$='/remove']")).to_have_count(0)
@@ -154,7 +154,7 @@ def test_staff_set_up_a_passkey_before_they_come_in(browser, seeded, driver):  #
         come_as(page, officer)
         press(page, "factor.add-passkey")
         expect(page.locator(".oh-codes li")).to_have_count(10)
-        page.get_by_role("link", name=translate("factor.recovery-kept")).click()
+        page.get_by_role("button", name=translate("factor.recovery-kept")).click()
         expect_security(page)
 
 
