@@ -9,7 +9,7 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, cast
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from jinja2 import Environment, FileSystemLoader, StrictUndefined, nodes
 from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
 from markupsafe import Markup, escape
@@ -31,6 +31,7 @@ from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
 from gateway.web.lang_attributes import with_lang
 from gateway.web.tab_bar import is_form, tab_of
+from gateway.web.template_optimizer import ConditionalOutput
 from onehall.contracts.telephones import telephone
 
 _FOLDER = Path(__file__).parents[1]
@@ -171,7 +172,13 @@ class InlineTranslations(Extension):
 
 
 class _Environment(Environment):
-    """Jinja's environment with cheaper globals. docs/develop/pages.md#rendering-speed has the measurement."""
+    """Jinja's environment with cheaper globals and output. docs/develop/pages.md#rendering-speed has the
+    measurements."""
+
+    def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
+        tree: nodes.Template = ConditionalOutput().visit(super()._parse(source, name, filename))
+        tree.set_environment(self)
+        return tree
 
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return a template's globals as a `dict`. Jinja copies them for every page and every import in it, which is
@@ -187,6 +194,8 @@ def _environment(translate: Catalogue) -> Environment:
         trim_blocks=True,
         lstrip_blocks=True,
         auto_reload=False,
+        # a `dict` of all templates, since the default LRU cache takes a lock for every import and include
+        cache_size=-1,
         extensions=[Scripts, InlineTranslations],
     )
     known: dict[str, Any] = {

@@ -15,7 +15,7 @@ import jinja2
 from jinja2.bccache import Bucket
 
 from gateway import i18n
-from gateway.web import templates
+from gateway.web import template_optimizer, templates
 from tests.support.repository import find_files
 
 FOLDER = Path(__file__).parent / "__pycache__" / "templates"
@@ -24,7 +24,7 @@ FOLDER = Path(__file__).parent / "__pycache__" / "templates"
 @cache
 def _compiler_digest(language: str) -> str:
     """Return a hash of the code that compiles templates, and of the translations that it inlines."""
-    code = [Path(inspect.getfile(module)) for module in (i18n, templates)]
+    code = [Path(inspect.getfile(module)) for module in (i18n, templates, template_optimizer)]
     files = (*code, *find_files(f"gateway/locales/{language}", "*.po"))
     return hashlib.sha256(b"".join(file.read_bytes() for file in files) + jinja2.__version__.encode()).hexdigest()
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import pytest
+from jinja2 import Environment
+from markupsafe import Markup
 
 from gateway.web.templates import TEMPLATES
 
@@ -28,3 +30,24 @@ def test_a_fixed_translation_is_looked_up_when_the_template_is_compiled() -> Non
 def test_a_method_of_a_dictionary_comes_before_its_key() -> None:
     template = TEMPLATES["en"].from_string('{{ page.items() | length }} {{ page["items"] }} {{ page.next }}')
     assert template.render(page={"items": "rows", "next": "cursor"}) == "2 rows cursor"
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        'a{{ "<b>" if shown }}c{{ text }}',
+        '{{ text if shown else "<i>" }}{{ markup if not shown }}',
+        '{{ ("x" if text else "y") if shown else markup ~ text }}',
+        '{% macro line() %}[{{ " " ~ text if shown }}]{% endmacro %}{{ line() if text }}',
+        '{% set saved %}{{ text if shown }}{% endset %}{{ saved }}{{ ("a" if shown)|default("none") }}',
+    ],
+)
+@pytest.mark.parametrize("shown", [True, False])
+def test_conditional_output_is_that_of_plain_jinja(source: str, shown: bool) -> None:
+    values = {"shown": shown, "text": "<&>", "markup": Markup("<br>")}
+    expected = Environment(autoescape=True).from_string(source).render(values)
+    assert TEMPLATES["en"].from_string(source).render(values) == expected
+
+
+def test_a_conditional_literal_is_escaped_when_the_template_is_compiled() -> None:
+    assert "escape(" not in TEMPLATES["en"].compile('{{ "<b>" if shown }}', raw=True)
