@@ -202,6 +202,7 @@ _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history W
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
     *("language", "partner", "agents", "is_identified"),
+    *("stated_code", "stated_company"),
 )
 """The columns that no action writes after the filing. All others may change."""
 _MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)

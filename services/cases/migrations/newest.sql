@@ -334,6 +334,8 @@ CREATE TABLE cases (
     step_ends_from date,
     barred_officer text,
     question text,
+    stated_code text,
+    stated_company text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -389,6 +391,17 @@ CREATE TABLE city_versions (
     saved_at timestamp with time zone NOT NULL,
     saved_by text NOT NULL,
     verified_identity text
+);
+
+CREATE TABLE companies (
+    account text NOT NULL,
+    credit_code text NOT NULL,
+    name text NOT NULL,
+    former_names text[] DEFAULT '{}'::text[] NOT NULL,
+    address text NOT NULL,
+    is_deregistered boolean NOT NULL,
+    members text[] NOT NULL,
+    version integer NOT NULL
 );
 
 CREATE TABLE counted_answers (
@@ -987,6 +1000,7 @@ CREATE TABLE results (
     number_hashes text[],
     issuer_name jsonb,
     file_sha256 text,
+    company jsonb,
     CONSTRAINT results_check CHECK ((valid_until >= issued_on)),
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
@@ -1224,7 +1238,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0102');
+INSERT INTO alembic_version VALUES ('0103');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1322,6 +1336,12 @@ ALTER TABLE ONLY city_pictures
 
 ALTER TABLE ONLY city_versions
     ADD CONSTRAINT city_versions_pkey PRIMARY KEY (revision);
+
+ALTER TABLE ONLY companies
+    ADD CONSTRAINT companies_credit_code_key UNIQUE (credit_code);
+
+ALTER TABLE ONLY companies
+    ADD CONSTRAINT companies_pkey PRIMARY KEY (account);
 
 ALTER TABLE ONLY counted_answers
     ADD CONSTRAINT counted_answers_pkey PRIMARY KEY (number);
@@ -1611,6 +1631,8 @@ CREATE INDEX case_staff_of_department ON case_staff USING btree (department, see
 CREATE INDEX cases_appointed ON cases USING btree (appointment_on) WHERE (appointment_on IS NOT NULL);
 
 CREATE INDEX cases_awaiting_applicant ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL));
+
+CREATE INDEX cases_by_stated_code ON cases USING btree (stated_code, number) WHERE (stated_code IS NOT NULL);
 
 CREATE INDEX cases_ending ON cases USING btree ("right"(number, 4));
 

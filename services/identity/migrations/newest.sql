@@ -256,7 +256,8 @@ CREATE TABLE companies (
     checked_at timestamp with time zone NOT NULL,
     candidate text,
     candidate_clerk text,
-    candidate_at timestamp with time zone
+    candidate_at timestamp with time zone,
+    version integer DEFAULT 0 NOT NULL
 );
 
 CREATE TABLE company_members (
@@ -809,7 +810,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0053');
+INSERT INTO alembic_version VALUES ('0054');
 
 INSERT INTO history VALUES (0);
 

@@ -42,6 +42,9 @@ class Case:
     `agents` are the accounts of the guardians and agents who have acted for the applicant in this case, separated by
     spaces. A trigger on the history adds them.
 
+    `stated_code` is the credit code in the form of a person who applies in their own name. `stated_company` is the
+    account of the company with that code, if it has one. Neither gives anybody access.
+
     `is_identified` says that the applicant's own ID card is not needed
     (`services.cases.documents.prefilling.id_card_waiver`).
 
@@ -100,6 +103,8 @@ class Case:
     reach: str | None = None
     agents: str | None = None
     is_identified: bool = False
+    stated_code: str | None = None
+    stated_company: str | None = None
     step_sequence: int | None = None
     step_ends_from: date | None = None
     barred_officer: str | None = None

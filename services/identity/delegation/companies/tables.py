@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import Boolean, Column, ForeignKey, Index, LargeBinary, Table, Text, text
+from sqlalchemy import Boolean, Column, ForeignKey, Index, Integer, LargeBinary, Table, Text, text
 from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.core.tables import Moment, Words, metadata
@@ -19,6 +19,7 @@ companies = Table(
     Column("candidate", Text),
     Column("candidate_clerk", Text),
     Column("candidate_at", Moment),
+    Column("version", Integer, nullable=False, server_default="0"),  # of its last event `company.changed`
     Index("companies_by_check", "checked_at"),
 )
 
