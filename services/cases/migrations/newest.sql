@@ -32,6 +32,13 @@ CREATE FUNCTION drop_partner_delivery() RETURNS trigger
             RETURN NEW;
         END $$;
 
+CREATE FUNCTION fill_joint_item() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                NEW.joint_item := (SELECT item FROM joint_cases WHERE number = NEW.joint);
+                RETURN NEW;
+            END $$;
+
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -336,6 +343,7 @@ CREATE TABLE cases (
     question text,
     stated_code text,
     stated_company text,
+    joint_item text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1238,7 +1246,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0103');
+INSERT INTO alembic_version VALUES ('0104');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1640,6 +1648,8 @@ CREATE INDEX cases_filtered ON cases USING btree (department, number) INCLUDE (s
 
 CREATE INDEX cases_in_hand ON cases USING btree (assignee, number) WHERE ((assignee IS NOT NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text])));
 
+CREATE INDEX cases_of_agent ON cases USING gin (string_to_array(agents, ' '::text)) WITH (fastupdate=off) WHERE (agents IS NOT NULL);
+
 CREATE INDEX cases_of_applicant ON cases USING btree (applicant, number);
 
 CREATE INDEX cases_of_applicant_awaited ON cases USING btree (applicant) WHERE ((status = ANY (ARRAY['correction_requested'::text, 'provisionally_accepted'::text])) OR ((status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL)) OR (NOT (question IS DISTINCT FROM 'asked'::text)));
@@ -1647,6 +1657,8 @@ CREATE INDEX cases_of_applicant_awaited ON cases USING btree (applicant) WHERE (
 CREATE INDEX cases_of_applicant_due ON cases USING btree (applicant, due_on, number DESC) WHERE (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text]));
 
 CREATE INDEX cases_of_item_filtered ON cases USING btree (item, number) INCLUDE (department, status, decision, region, channel, handler, assignee, due_on, due_stage, clock_from);
+
+CREATE INDEX cases_of_stated_company ON cases USING btree (stated_company) WHERE (stated_company IS NOT NULL);
 
 CREATE INDEX cases_open ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text])));
 
@@ -1785,6 +1797,8 @@ CREATE INDEX withdrawn_seals_of_result ON withdrawn_seals USING btree (result);
 CREATE TRIGGER case_history_is_append_only BEFORE DELETE OR UPDATE ON case_history FOR EACH ROW EXECUTE FUNCTION refuse_change();
 
 CREATE TRIGGER count_anew AFTER UPDATE OF form ON cases FOR EACH ROW WHEN ((old.form IS DISTINCT FROM new.form)) EXECUTE FUNCTION count_anew();
+
+CREATE TRIGGER fill_joint_item BEFORE INSERT ON cases FOR EACH ROW WHEN (((new.joint IS NOT NULL) AND (new.joint_item IS NULL))) EXECUTE FUNCTION fill_joint_item();
 
 CREATE TRIGGER item_versions_stay BEFORE DELETE OR UPDATE ON item_versions FOR EACH ROW EXECUTE FUNCTION refuse_change_of_item();
 
