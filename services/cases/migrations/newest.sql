@@ -162,6 +162,8 @@ CREATE TABLE attachments (
     answers integer,
     added_by text,
     sent_with text,
+    uploaded_by text,
+    is_private boolean DEFAULT false NOT NULL,
     CONSTRAINT attachments_check CHECK ((received <= length)),
     CONSTRAINT attachments_check1 CHECK (((draft IS NULL) OR (number IS NULL))),
     CONSTRAINT attachments_length_check CHECK ((length >= 0)),
@@ -1613,6 +1615,8 @@ CREATE INDEX attachments_of_case ON attachments USING btree (number) WHERE (numb
 CREATE INDEX attachments_of_draft ON attachments USING btree (draft) WHERE (draft IS NOT NULL);
 
 CREATE INDEX attachments_of_joint ON attachments USING btree (joint) WHERE (joint IS NOT NULL);
+
+CREATE INDEX attachments_of_uploader ON attachments USING btree (uploaded_by) WHERE (uploaded_by IS NOT NULL);
 
 CREATE INDEX attachments_sent_with ON attachments USING btree (sent_with) WHERE (sent_with IS NOT NULL);
 
