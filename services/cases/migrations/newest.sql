@@ -470,6 +470,20 @@ CREATE TABLE declined_offers (
     declined_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE document_links (
+    name text NOT NULL,
+    item text NOT NULL,
+    types text[] NOT NULL,
+    holder text NOT NULL,
+    confirmed_by text NOT NULL,
+    confirmed_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE document_types (
+    code text NOT NULL,
+    name jsonb NOT NULL
+);
+
 CREATE TABLE draft_handovers (
     draft uuid NOT NULL,
     applicant text NOT NULL,
@@ -1248,7 +1262,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0104');
+INSERT INTO alembic_version VALUES ('0105');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1373,6 +1387,12 @@ ALTER TABLE ONLY declarations
 
 ALTER TABLE ONLY declined_offers
     ADD CONSTRAINT declined_offers_pkey PRIMARY KEY (subject, item);
+
+ALTER TABLE ONLY document_links
+    ADD CONSTRAINT document_links_pkey PRIMARY KEY (name, item);
+
+ALTER TABLE ONLY document_types
+    ADD CONSTRAINT document_types_pkey PRIMARY KEY (code);
 
 ALTER TABLE ONLY draft_handovers
     ADD CONSTRAINT draft_handovers_pkey PRIMARY KEY (draft);
