@@ -11,6 +11,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import access_log
+from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
@@ -29,9 +30,7 @@ def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> 
     if not tx.actor.subject or roles.is_api_client(tx.actor):
         raise NotPermitted("list_joint_cases")
     size, before = require_limit(limit), decode(cursor, is_case_number)
-    # a mandate for a single case shows no joint cases
-    items = list(tx.actor.mandate.all_items) if tx.actor.mandate else None
-    rows = store.list_of(tx.session, tx.actor.subject, items, before, size + 1)
+    rows = store.list_of(tx.session, Scope.of(tx.actor), before, size + 1)
     parts = store.parts_of(tx.session, [joint.number for joint in rows[:size]])
     return page(
         rows,
@@ -76,7 +75,7 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     roles = domain.roles_of(tx.actor, joint, parts)
     if not roles:
         raise NotFound("joint case", joint.number)
-    seen = {part.case.number for part in parts if part.case and _is_visible(tx.actor, joint, part.case)}
+    seen = {part.case.number for part in parts if part.case and _is_visible(tx.actor, part.case)}
     for part in parts:
         if part.case is not None and part.case.number in seen:
             access_log.log_access(tx, part.case, access.HISTORY)
@@ -160,10 +159,10 @@ def joint_view(joint: JointCase, progress: list[Progress], catalogue: Catalogue)
     }
 
 
-def _is_visible(actor: Actor, joint: JointCase, case: Case) -> bool:
+def _is_visible(actor: Actor, case: Case) -> bool:
     """Return whether the actor may read the history of this part. Officers may do so for parts of their own
     department."""
-    return actor.subject == joint.applicant or bool(roles.roles_of(actor, case))
+    return bool(roles.roles_of(actor, case))
 
 
 def _open_before(actor: Actor, roles: Sequence[str], parts: Sequence[Part], seen: set[str]) -> set[str]:

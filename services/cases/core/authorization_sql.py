@@ -17,6 +17,7 @@ SCOPES: Final = (
 )
 """A table with one row for each scope in `scopes_values`, to be joined on `in_scopes`."""
 
+_REPRESENTED: Final = "CAST(:represents AS text[])"
 _PARAMETERS: Final = (":applicant", "CAST(:covered_items AS text[])", "CAST(:covered_number AS text)")
 
 
@@ -67,7 +68,7 @@ def _in_scope(table: str, items: str, numbers: str, scope: tuple[str, str, str])
     return f"({table}.applicant = {applicant} AND ({is_covered}))"
 
 
-def has_conflict(case: str = "cases", me: str = ":me", represents: str = "CAST(:represents AS text[])") -> str:
+def has_conflict(case: str = "cases", me: str = ":me", represents: str = _REPRESENTED) -> str:
     """Return the condition for `Relation.CONFLICT`. It is never null, and an index serves each alternative.
 
     It needs `conflict_values`, unless `me` and `represents` are SQL expressions for another member of staff.
@@ -79,9 +80,20 @@ def has_conflict(case: str = "cases", me: str = ":me", represents: str = "CAST(:
     )
 
 
-def is_unrelated(case: str = "cases", me: str = ":me", represents: str = "CAST(:represents AS text[])") -> str:
+def is_unrelated(case: str = "cases", me: str = ":me", represents: str = _REPRESENTED) -> str:
     """Return the condition for `Relation.NONE`: the case is one on which this member of staff may work."""
     return f"({case}.applicant <> {me} AND NOT {has_conflict(case, me, represents)})"
+
+
+WITH_CONFLICTS: Final = f"""
+    WITH conflicts AS MATERIALIZED (
+        SELECT number FROM cases WHERE {has_conflict(represents="CAST(NULL AS text[])")}
+        UNION SELECT number FROM cases WHERE cardinality({_REPRESENTED}) > 0 AND {has_conflict()}
+    )
+"""  # noqa: S608 - the text is our own
+NOT_IN_CONFLICTS: Final = "number <> ALL (ARRAY(SELECT number FROM conflicts))"
+"""`NOT has_conflict()` for index-only scans, whose indexes lack its columns. `WITH_CONFLICTS` looks up the few cases
+once, and skips its second half for the many who represent nobody."""
 
 
 def conflict_values(actor: Actor) -> dict[str, Any]:

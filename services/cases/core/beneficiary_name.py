@@ -17,6 +17,7 @@ from sqlalchemy import text
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import COMPANY_PREFIX, is_company
 from services.cases.core import handler_id_masking
+from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -35,7 +36,7 @@ def named(case: str = "cases", owner: str = "") -> str:
 
 
 _LIST: Final = text(
-    f"SELECT number, item, {named()} AS named FROM cases WHERE number = ANY (:numbers) AND applicant = :applicant"  # noqa: S608
+    f"SELECT number, item, {named()} AS named FROM cases WHERE number = ANY (:numbers) AND {in_scope()}"  # noqa: S608
 )
 # the newest applications for the same service are those that somebody could take for this one
 _BESIDE: Final = Prepared(
@@ -54,17 +55,12 @@ _BESIDE: Final = Prepared(
 def list_named(tx: Transaction, numbers: Collection[str]) -> dict[str, str]:
     """Map the numbers of the person's own cases to the names that these have in lists. Other numbers are left out. An
     agent learns only of what their mandate covers."""
-    valid_numbers, mandate = (
-        [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)],
-        tx.actor.mandate,
-    )
+    valid_numbers = [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)]
     if not valid_numbers or not tx.actor.subject:
         return {}
-    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by} | Scope.of(tx.actor).values
     rows = tx.session.execute(_LIST, values)
-    return {
-        row.number: row.named for row in rows if row.named and (mandate is None or mandate.covers(row.item, row.number))
-    }
+    return {row.number: row.named for row in rows if row.named}
 
 
 def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
@@ -73,7 +69,7 @@ def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str
     valid_numbers = [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)]
     if not valid_numbers or not tx.actor.subject or tx.actor.is_for_another:
         return {}
-    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by} | Scope.of(tx.actor).values
     return {
         row.number: {"item_name": tx.catalogue.name_of(row.item), "named": row.named}
         for row in tx.session.execute(_LIST, values)

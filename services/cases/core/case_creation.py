@@ -24,7 +24,8 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
     filed = store.insert_case(tx.session, filing, begun, day=filing_day(tx.now), draft=draft)
     if filed is not None:
         index_filed(tx, filed.case, filing.form)
-        store.add_events(tx.session, actions.submitted(filed.case, filing.by, filing.joint_item))
+        filed_with = filing.joint_item if filing.is_filed_with_joint else None
+        store.add_events(tx.session, actions.submitted(filed.case, filing.by, filed_with))
         deadline_timers.schedule_next(tx, filed.case)
         applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
     return filed
@@ -49,6 +50,7 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         submitted_at=tx.now,
         updated_at=tx.now,
         joint=filing.joint,
+        joint_item=filing.joint_item,
         filed_hall=filing.filed_hall,
         papers=AT_HALL if filing.filed_hall else None,
         system=tx.catalogue.systems.get(item.code),

@@ -15,7 +15,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from onehall.contracts.actors import Actor, is_company
+from onehall.contracts.actors import is_company
 from onehall.contracts.errors import NotFound
 from services.cases.rules.workflow import roles
 
@@ -36,10 +36,6 @@ def quota_factor_of(filer: str) -> int:
     if is_company(filer):
         return _COMPANY_QUOTA_FACTOR
     return _PARTNER_QUOTA_FACTOR if roles.is_filer(filer) else 1
-
-
-def may_access(actor: Actor, item: str) -> bool:
-    return actor.mandate is None or actor.mandate.covers(item)
 
 
 def parse_id(value: object) -> str | None:

@@ -89,12 +89,6 @@ case_history = Table(
     Column("hall", Text),  # the hall, if the action was done at its counter
 )
 
-NOT_OWN: Final = (
-    "cases.applicant <> :me AND cases.applicant <> ALL (CAST(:represents AS text[]))"
-    " AND :me <> ALL (string_to_array(coalesce(cases.agents, ''), ' '))"
-)
-"""The SQL condition that a case does not count as the officer's own (`roles.is_own`)."""
-
 _FIELDS = tuple(field.name for field in fields(Case))
 _CASE = tuple(cases.c[name] for name in _FIELDS)
 _COLUMNS = tuple(cases.c.keys())
@@ -201,7 +195,7 @@ _HAS_OPEN = text(
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
-    *("language", "partner", "agents", "is_identified"),
+    *("joint_item", "language", "partner", "agents", "is_identified"),
     *("stated_code", "stated_company"),
 )
 """The columns that no action writes after the filing. All others may change."""
@@ -224,8 +218,8 @@ _NEWEST = select(*_CASE).order_by(cases.c.number.desc()).limit(bindparam("row_li
 class Filing:
     """A checked application that is ready to become a case. `form` is canonical JSON.
 
-    `by` is who files it: the applicant, somebody for them, or the platform. `joint_item` is the item of the joint case
-    if this part is filed together with it, and does not begin later. `filed_hall` is the hall where it is filed, if
+    `by` is who files it: the applicant, somebody for them, or the platform. `joint_item` is the item of the joint case,
+    and `is_filed_with_joint` says that this part does not begin later. `filed_hall` is the hall where it is filed, if
     that hall's region does not decide the case. `draft` is the draft that is filed, if it is locked already.
     `documents` are the uploads that the application names, if it has such a list.
 
@@ -247,6 +241,7 @@ class Filing:
     request_digest: bytes = b""
     joint: str | None = None
     joint_item: str | None = None
+    is_filed_with_joint: bool = False
     filed_hall: str | None = None
     draft: str | None = None
     documents: tuple[str, ...] | None = None

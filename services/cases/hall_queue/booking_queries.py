@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
 from sqlalchemy import select
 
 from chassis.domain.working_days import LOCAL, day_of
+from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
 from services.cases.casework.case_file import get_case_file
@@ -29,7 +31,9 @@ def get_own_bookings(tx: Transaction) -> list[Booking]:
     """Return the actor's bookings from today on. A cancelled one is listed until its item is booked again."""
     account = roles.applicant_of(tx.actor).subject
     found = store.find(tx.session, tickets.c.account == account, tickets.c.day >= day_of(tx.now))
-    own = sorted((each for each in found if each.code and _is_own(tx, each)), key=lambda each: each.booked_at or tx.now)
+    own = sorted(
+        _select_own(tx, [ticket for ticket in found if ticket.code]), key=lambda each: each.booked_at or tx.now
+    )
     newest = {each.item: each for each in own}
     return _views(tx, [each for each in own if each.state != "cancelled" or newest[each.item] is each])
 
@@ -92,8 +96,23 @@ def find_own_case(tx: Transaction, number: str, item: str) -> Case | None:
 
 
 def _is_own(tx: Transaction, ticket: Ticket) -> bool:
-    mandate = tx.actor.mandate
-    return ticket.account == tx.actor.subject and (not mandate or mandate.covers(ticket.item or "", ticket.case_number))
+    return bool(_select_own(tx, [ticket]))
+
+
+def _select_own(tx: Transaction, found: Collection[Ticket]) -> list[Ticket]:
+    # only a mandate depends on the joint case in which a booking's case was filed
+    numbers = {ticket.case_number for ticket in found if ticket.case_number and tx.actor.mandate}
+    filed = cases.load_cases(tx.session, numbers)
+    own = []
+    for ticket in found:
+        if ticket.account is None:
+            continue
+        target = Target(ticket.account, ticket.item or "", ticket.case_number)
+        if case := filed.get(ticket.case_number or ""):
+            target = replace(target, joint=case.joint, joint_item=case.joint_item)
+        if is_applicant(tx.actor, target):
+            own.append(ticket)
+    return own
 
 
 def _documents(item: Mapping[str, Any], state: Mapping[str, Any] | None) -> list[BookedDocument]:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from chassis.domain.working_days import day_of
+from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
 from services.cases.core.transaction import Transaction
@@ -24,11 +25,12 @@ def book(tx: Transaction, item: str, hall: str, starts_at: str, draft: str = "",
     """Book a time for the actor, and return the booking's id. Without a draft or a case, it is for their newest draft
     of the item."""
     account, item = roles.applicant_of(tx.actor).subject, tx.catalogue.get(item).code
-    if tx.actor.mandate and not tx.actor.mandate.covers(item, case or None):
+    filed = find_own_case(tx, case, item)
+    if not is_applicant(tx.actor, filed.target if filed else Target(account, item, case or None)):
         raise NotPermitted("book_time")
     if draft and load_draft(tx, draft).item != item:
         raise NotFound("draft", draft)
-    if case and find_own_case(tx, case, item) is None:
+    if case and filed is None:
         raise NotFound("case", case)
     return _add(tx, replace(_new(tx, item, hall, starts_at, account), draft=draft or None, case_number=case or None))
 

@@ -81,7 +81,7 @@ def _filters_and_scope(tx: Transaction, params: Mapping[str, Any] | None) -> tup
         return list_filters, queries.scope_of(tx.actor, list_filters)
     if tx.actor.has_role(OPERATOR):
         queries.require_order(list_filters, {})
-        return list_filters, Scope({}, tx.actor.hand)
+        return list_filters, Scope({}, tx.actor)
     raise NotPermitted("export_cases")
 
 

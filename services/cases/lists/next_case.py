@@ -16,6 +16,7 @@ from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import day_of
 from onehall.contracts.regions import area_of
 from services.cases.core import store as cases
+from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.lists.worklist import require_officer
@@ -30,7 +31,7 @@ _OPEN = ", ".join(f"'{status}'" for status in states.OPEN)
 _NEXT: Final = " UNION ALL ".join(
     f"(SELECT number, due_on, sequence FROM cases WHERE {whose} AND status IN ({_OPEN})"  # noqa: S608
     " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
-    f" AND (assignee IS NULL OR assignee = :me) AND {cases.NOT_OWN}"
+    f" AND (assignee IS NULL OR assignee = :me) AND {is_unrelated()}"
     " AND (barred_officer IS NULL OR barred_officer <> :me) AND (step_ends_from IS NULL OR step_ends_from <= :today)"
     " AND (advisers IS NULL OR :adviser = ANY (string_to_array(advisers, ' ')))"
     " AND NOT EXISTS (SELECT FROM case_reservations AS kept WHERE kept.number = cases.number"
@@ -108,7 +109,7 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 
 
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
-    who = {"department": tx.actor.department, "me": tx.actor.subject, "area": area_of(tx.actor)}
+    who = {"department": tx.actor.department, "area": area_of(tx.actor)}
     who["adviser"] = roles.party_of(str(tx.actor.department), tx.actor.subject)
     when = {"now": tx.now, "today": day_of(tx.now)}
-    return {**who, **when, "represents": list(tx.actor.represents), "due_on": due_on, "number": number}
+    return {**who, **when, **conflict_values(tx.actor), "due_on": due_on, "number": number}

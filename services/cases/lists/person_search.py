@@ -14,6 +14,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.regions import area_of
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.lists.number_search import find_cases
@@ -24,6 +25,7 @@ from services.cases.rules.workflow.case import Case
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
 _VISIBLE: Final = (
     f"(CAST(:department AS text) IS NULL OR department = :department OR handler = :department) AND {in_area()}"
+    f" AND NOT {has_conflict()}"
 )
 # the newest cases first. Those of each account are found with the applicant's index
 _OF_PERSON: Final = text(
@@ -60,7 +62,7 @@ def list_cases_of(
     numbers = find_cases(tx, keys, reference, department) if reference else []
     values: dict[str, Any] = {"applicants": applicants, "numbers": numbers, "department": department, "area": area}
     values["limit"] = MAX_LIMIT + 1
-    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
+    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values | conflict_values(tx.actor))]
     shown = rows[:MAX_LIMIT]
     joint_views = joint_case_file.brief_views(tx, shown)
     items: list[CaseRow] = [

@@ -119,8 +119,7 @@ def scope_of(actor: Actor, list_filters: Filters) -> Scope:
     if list_filters.found is not None and "department" not in columns:
         raise NotPermitted("list_cases")
     require_order(list_filters, columns)
-    items = actor.mandate.all_items if actor.mandate else ()
-    return Scope(columns, actor.hand, area_of(actor) if "department" in columns else None, items)
+    return Scope(columns, actor, area_of(actor) if "department" in columns else None)
 
 
 def require_order(list_filters: Filters, columns: Mapping[str, Any]) -> None:
@@ -133,8 +132,7 @@ def require_order(list_filters: Filters, columns: Mapping[str, Any]) -> None:
 def _visible_to(actor: Actor) -> dict[str, str]:
     """Return the columns and values that limit the list to cases that the actor may see."""
     if actor.mandate is not None:
-        common = {"applicant": actor.subject, "number": actor.mandate.case}
-        return {name: value for name, value in common.items() if value is not None}
+        return {"applicant": actor.subject}
     if roles.is_api_client(actor):
         if not (actor.department and actor.has_scope("cases")):
             raise NotPermitted("list_cases")

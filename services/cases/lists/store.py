@@ -18,12 +18,16 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
+from onehall.contracts.actors import Actor
 from onehall.contracts.regions import significant
+from services.cases.core import authorization_sql
+from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.lists import worklist_order
 from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
+from services.cases.rules.workflow.roles import is_staff
 from services.cases.rules.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
 
 MAX_NOTES: Final = 200
@@ -78,16 +82,15 @@ _AFTER_CURSOR: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """The cases that the reader may see, as column values that they must have. `me` is the reader.
+    """The cases that the reader may see, as column values that they must have. Their mandate and their
+    conflicts of interest limit these further.
 
     `area` limits them to regions whose code begins with it (`contracts.regions.area_of`).
     """
 
     columns: Mapping[str, str]
-    me: str
+    reader: Actor
     area: str | None = None
-    items: tuple[str, ...] = ()
-    """The items to which a mandate limits the reader, if any."""
 
     @property
     def department(self) -> str | None:
@@ -173,7 +176,7 @@ def _keys(
     if not parts:
         return "", {}
     # UNION removes duplicates: a case may match by its item and by its number
-    whole = f"({' UNION '.join(parts)}) AS whole"
+    whole = f"({WITH_CONFLICTS if is_staff(scope.reader) else ''}{' UNION '.join(parts)}) AS whole"
     values |= {"limit": limit, "part_limit": limit + skip, "skip": skip}
     if found is not None:
         values |= {"items": list(found.items), "numbers": list(found.numbers)}
@@ -256,7 +259,8 @@ def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list
     clauses = _equalities(filters) | _choices(filters)
     clauses["channel"] = "channel = :channel" if filters.channel else ""
     clauses["area"] = in_area() if scope.area else ""
-    clauses["covered"] = "item = ANY (CAST(:covered AS text[]))" if scope.items else ""
+    clauses["covered"] = authorization_sql.in_scope() if scope.reader.mandate else ""
+    clauses["conflicts"] = NOT_IN_CONFLICTS if is_staff(scope.reader) else ""
     clauses["found"] = list_filter.condition(scope.department) if filters.found else ""
     clauses["region"] = "starts_with(region, :region)" if filters.region else ""
     values: dict[str, Any] = {f"own_{name}": value for name, value in scope.columns.items()}
@@ -265,7 +269,8 @@ def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list
     values |= {"channel": filters.channel, "handler": filters.handler, "stage": filters.stage}
     values |= {"assignee": filters.assignee, "today": filters.today}
     day, number = _parse_position(filters, after)
-    values |= {"me": scope.me, "after": number, "after_day": day, "area": scope.area, "covered": list(scope.items)}
+    values |= {"after": number, "after_day": day, "area": scope.area}
+    values |= authorization_sql.Scope.of(scope.reader).values | conflict_values(scope.reader)
     values |= list_filter.values_of(filters.found) if filters.found else {}
     values["region"] = significant(filters.region) if filters.region else None
     # a case number begins with the date of its filing

@@ -20,6 +20,7 @@ from onehall.contracts.regions import area_of
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.store import FOR_ME
 from services.cases.casework.second_officer_confirmation.queries import list_waiting
+from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
@@ -48,6 +49,7 @@ MAX_COUNTED: Final = 100
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)
 _AWAITING: Final = ", ".join(f"'{status}'" for status in states.AWAITING)
+_VISIBLE: Final = f"{in_area()} AND {NOT_IN_CONFLICTS}"
 _COUNTED: Final = {
     MINE: "assignee = :me",
     FREE: "assignee IS NULL",
@@ -65,7 +67,7 @@ def _count_of(name: str, condition: str) -> str:
     It reads the indexes of open cases, and stops at `MAX_COUNTED`.
     """
     found = " UNION ALL ".join(
-        f"(SELECT FROM cases WHERE {whose} AND status IN ({_OPEN}) AND {condition} AND {in_area()} LIMIT :most)"
+        f"(SELECT FROM cases WHERE {whose} AND status IN ({_OPEN}) AND {condition} AND {_VISIBLE} LIMIT :most)"
         for whose in ("department = :department AND handler IS NULL", "handler = :department")
     )
     return f"SELECT '{name}' AS name, least(count(*), :most) AS count FROM ({found}) AS found"  # noqa: S608
@@ -73,11 +75,11 @@ def _count_of(name: str, condition: str) -> str:
 
 _TO_CHECK = (
     f"SELECT '{TO_CHECK}', count(*) FROM (SELECT FROM declaration_checks"  # noqa: S608 - the words are our own
-    f" WHERE department = :department AND outcome IS NULL AND {in_area()} LIMIT :most) AS found"
+    f" WHERE department = :department AND outcome IS NULL AND {_VISIBLE} LIMIT :most) AS found"
 )
 _TO_CONFIRM = (
     f"SELECT '{TO_CONFIRM}', count(*) FROM (SELECT FROM second_officer_requests"  # noqa: S608 - the words are our own
-    f" WHERE department = :department AND ended_at IS NULL AND {in_area()} LIMIT :most) AS found"
+    f" WHERE department = :department AND ended_at IS NULL AND {_VISIBLE} LIMIT :most) AS found"
 )
 _OPINIONS = f"SELECT '{OPINIONS}', count(*) FROM (SELECT FROM opinions AS opinion WHERE {FOR_ME} LIMIT :most) AS found"  # noqa: S608
 _DONE_TODAY = (
@@ -86,7 +88,8 @@ _DONE_TODAY = (
 )
 _COUNT: Final = Prepared(
     "worklist_counts",
-    " UNION ALL ".join(
+    WITH_CONFLICTS
+    + " UNION ALL ".join(
         [*(_count_of(*each) for each in _COUNTED.items()), _TO_CHECK, _TO_CONFIRM, _OPINIONS, _DONE_TODAY]
     ),
 )
@@ -162,7 +165,7 @@ def list_work(
 def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -> Mapping[str, list[dict[str, Any]]]:
     statement = _PAGE_EXTRAS_FOR_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _PAGE_EXTRAS
     limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
-    me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
+    me = conflict_values(tx.actor)
     values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed), "labelled": labelled}
     return statement.execute(tx.session, values)
 
@@ -240,7 +243,7 @@ def _days_left(case: Case, days_until: Callable[[str, date], int]) -> int | None
 
 
 def _scope(tx: Transaction) -> Scope:
-    return Scope({"department": tx.actor.department or ""}, tx.actor.hand, area_of(tx.actor))
+    return Scope({"department": tx.actor.department or ""}, tx.actor, area_of(tx.actor))
 
 
 def _filters_for(tx: Transaction, shown: str, assigned: str | None, sort: str | None) -> Filters:

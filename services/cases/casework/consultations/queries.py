@@ -15,6 +15,7 @@ from services.cases.casework.consultations import store as consultations
 from services.cases.casework.consultations.commands import ASK, is_for, latest_day, may_ask, may_end
 from services.cases.casework.consultations.domain import DEFAULT_DAYS, Opinion
 from services.cases.core import draft_access, store
+from services.cases.core.authorization_sql import conflict_values
 from services.cases.core.handling.advisers import list_advisers
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, time_view
@@ -113,7 +114,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 
 def whose(tx: Transaction) -> dict[str, Any]:
     """Return the values of `store.FOR_ME`."""
-    me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
+    me = conflict_values(tx.actor)
     return {"department": tx.actor.department or "", "area": area_of(tx.actor), **me}
 
 

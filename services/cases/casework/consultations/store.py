@@ -13,7 +13,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from services.cases.casework.consultations.domain import ENDED, Opinion
-from services.cases.core.store import NOT_OWN
+from services.cases.core.authorization_sql import is_unrelated
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
 
@@ -43,7 +43,7 @@ FOR_ME: Final = f"""
     opinion.department = :department AND opinion.ended_at IS NULL
     AND (opinion.officer IS NULL OR opinion.officer = :me) AND EXISTS (
         SELECT FROM cases WHERE cases.number = opinion.number
-            AND {NOT_OWN} AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
+            AND {is_unrelated()} AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
     )
 """
 """The SQL condition for the open questions that an officer can answer."""

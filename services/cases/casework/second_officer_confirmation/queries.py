@@ -9,7 +9,6 @@ from typing import Any, Final, TypedDict
 
 from chassis.util.pagination import decode_timestamp, page, require_limit
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.regions import area_of
 from services.cases.core.handling import assignable_officers
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import REOPEN, UNTRUE, Request
@@ -68,9 +67,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_api_client(tx.actor):
         raise NotPermitted("list_second_officer_requests")
     size = require_limit(limit)
-    rows = store.list_waiting(
-        tx.session, tx.actor.department or "", area_of(tx.actor), decode_timestamp(cursor, is_case_number), size + 1
-    )
+    rows = store.list_waiting(tx.session, tx.actor, decode_timestamp(cursor, is_case_number), size + 1)
     names = assignable_officers.names_of(tx, (request.asked_by for request, _ in rows))
     return page(
         rows,

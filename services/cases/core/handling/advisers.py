@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN
+from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IS_IMPARTIAL
 from services.cases.core.handling.staff_names import in_order
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -14,18 +14,17 @@ from services.cases.rules.workflow.case import Case
 # a system is no officer, and officials of a system never use this platform. They have not been seen since `epoch`
 _ADVISERS: Final = Prepared(
     "advisers",
-    """
+    f"""
     SELECT DISTINCT department, CASE WHEN department = :department THEN subject END AS subject,
         CASE WHEN department = :department THEN name END AS name,
         CASE WHEN department = :department THEN username END AS username
     FROM case_staff WHERE NOT is_system AND starts_with(:region, area) AND seen_at > :since
-        AND split_part(:excluded, ' ', 1) <> ALL (string_to_array(represents, ' '))
-        AND subject <> ALL (string_to_array(:excluded, ' ')) AND subject <> :me AND NOT EXISTS (
+        AND {IS_IMPARTIAL} AND subject <> :me AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))
         )
     ORDER BY department, subject LIMIT 1000
-    """,
+    """,  # noqa: S608 - the text is our own
 )
 
 
@@ -43,7 +42,7 @@ def list_advisers(tx: Transaction, case: Case) -> Advisers:
     because nobody would read the question otherwise."""
     own = tx.actor.department
     values = {"department": own, "region": case.region, "since": tx.now - ACTIVE_WITHIN}
-    rows = _ADVISERS.execute(tx.session, values | {"excluded": case.applicant_side, "me": tx.actor.hand}).all()
+    rows = _ADVISERS.execute(tx.session, values | {"number": case.number, "me": tx.actor.hand}).all()
     colleagues = [
         {"subject": row.subject, "name": row.name or row.subject, "username": row.username}
         for row in rows

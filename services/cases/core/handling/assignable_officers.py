@@ -20,6 +20,7 @@ from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
+from services.cases.core.authorization_sql import is_unrelated
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME, in_order
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view
@@ -69,15 +70,19 @@ _CALL = with_next(
     """
     )
 )
+IS_IMPARTIAL: Final = f"""NOT EXISTS (
+    SELECT FROM cases AS own WHERE own.number = :number
+        AND NOT {is_unrelated("own", "case_staff.subject", "string_to_array(case_staff.represents, ' ')")}
+)"""
+"""The SQL condition that the case `:number` does not count as the own case of a row of `case_staff`."""
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
-_ASSIGNABLE = """
+_ASSIGNABLE = f"""
     FROM case_staff WHERE department = :department AND starts_with(:region, area) AND seen_at > :since
-        AND split_part(:excluded, ' ', 1) <> ALL (string_to_array(represents, ' '))
-        AND subject <> ALL (string_to_array(:excluded, ' ')) AND NOT EXISTS (
+        AND {IS_IMPARTIAL} AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
         )
-"""
+"""  # noqa: S608 - the text is our own
 _COLLEAGUES = Prepared(
     "colleagues",
     f"""
@@ -92,7 +97,7 @@ _OFFICERS = text(f"SELECT subject, name, username {_ASSIGNABLE} AND NOT is_syste
 _OF_EACH_CASE = (
     _ASSIGNABLE.replace(":department", "coalesce(cases.handler, cases.department)")
     .replace(":region", "cases.region")
-    .replace(":excluded", "concat_ws(' ', cases.applicant, cases.agents)")
+    .replace(":number", "cases.number")
 )
 _TAKERS = text(
     f"SELECT number, subject, is_system FROM cases, LATERAL (SELECT subject, is_system {_OF_EACH_CASE}) AS taker"  # noqa: S608
@@ -232,7 +237,7 @@ def list_colleagues(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     `is_looking` says that the officer is probably looking at this case now, because "next case" has shown it to them
     (`lists.next_case`).
     """
-    values = {"number": case.number, "sequence": case.sequence, "now": tx.now}
+    values = {"sequence": case.sequence, "now": tx.now}
     rows = _COLLEAGUES.execute(tx.session, _where(case, tx.now) | values)
     return in_order({**row._mapping, "name": row.name or row.subject} for row in rows)
 
@@ -245,7 +250,7 @@ class Officer(NamedTuple):
 
 def list_officers(tx: Transaction, department: str, region: str) -> list[Officer]:
     """Return the people to whom cases of this department and region can be assigned."""
-    where = {"department": department, "region": region, "excluded": "", "since": tx.now - ACTIVE_WITHIN}
+    where = {"department": department, "region": region, "number": "", "since": tx.now - ACTIVE_WITHIN}
     return [Officer(*row) for row in tx.session.execute(_OFFICERS, where)]
 
 
@@ -294,5 +299,5 @@ def _where(case: Case, now: datetime) -> dict[str, Any]:
 
     The applicant and their agents are left out of the result, because nobody may work on their own case.
     """
-    where = {"department": case.handled_by, "region": case.region, "excluded": case.applicant_side}
+    where = {"department": case.handled_by, "region": case.region, "number": case.number}
     return where | {"since": now - ACTIVE_WITHIN}

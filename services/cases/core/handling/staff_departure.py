@@ -51,7 +51,9 @@ def release_own_cases(tx: Transaction) -> None:
     if not tx.actor.represents:
         return
     for seen, _ in store.list_assigned(tx.session, tx.actor.subject):
-        case = store.try_lock_case(tx.session, seen.number) if roles.is_own(tx.actor, seen) else None
+        if roles.is_unrelated(tx.actor, seen):
+            continue
+        case = store.try_lock_case(tx.session, seen.number)
         if case is not None and case.assignee == tx.actor.subject:
             item = tx.item(case.item, case.item_version)
             store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))

@@ -14,8 +14,9 @@ from datetime import datetime
 from typing import Final
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Relation, Target, relation
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.roles import is_api_client, is_of_department
+from services.cases.rules.workflow.roles import is_api_client, is_of_department, is_unrelated
 from services.cases.rules.workflow.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN
 
 WAITING: Final = "waiting"
@@ -38,6 +39,10 @@ class JointCase:
     applicant: str
     channel: str
     submitted_at: datetime
+
+    @property
+    def target(self) -> Target:
+        return Target(self.applicant, self.item, self.number)
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,12 +141,13 @@ def actions_of(parts: Sequence[Part]) -> list[str]:
 
 def roles_of(actor: Actor, joint: JointCase, parts: Sequence[Part]) -> tuple[str, ...]:
     """Return the actor's roles for the joint case: applicant, clerk, or officer or API client of a department with a
-    part."""
-    if actor.mandate is not None and not actor.mandate.covers(joint.item, joint.number):
-        return ()
-    if actor.subject == joint.applicant:
+    part. A conflict of interest in one part is one in the whole."""
+    related = relation(actor, joint.target)
+    if related is Relation.APPLICANT:
         return (CITIZEN,)
     begun = [part.case for part in parts if part.case is not None]
+    if related is not Relation.NONE or not all(is_unrelated(actor, case) for case in begun):
+        return ()
     in_department = any(is_of_department(actor, case) for case in begun)
     if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()

@@ -14,6 +14,7 @@ from sqlalchemy import Row, text
 from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.joint_parts import joint_code
+from services.cases.core.authorization_sql import Scope, joint_in_scope
 from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.rules.workflow.case import Case
 
@@ -63,9 +64,8 @@ _FILED = text(
     f"SELECT {_JOINT_COLUMNS}, request_digest FROM joint_cases WHERE applicant = :applicant AND idempotency_key = :key"  # noqa: S608
 )
 _LIST = text(
-    f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE applicant = :applicant"  # noqa: S608
+    f"SELECT {_JOINT_COLUMNS} FROM joint_cases WHERE {joint_in_scope()}"  # noqa: S608
     " AND (CAST(:before AS text) IS NULL OR number < :before)"
-    " AND (CAST(:items AS text[]) IS NULL OR item = ANY (:items))"
     " ORDER BY number DESC LIMIT :limit"
 )
 _PARTS = text(
@@ -164,11 +164,9 @@ def load_filed(session: Session, applicant: str, key: str | None) -> tuple[Joint
     return None if row is None else (JointCase(*row[:-1]), bytes.fromhex(row[-1]))
 
 
-def list_of(
-    session: Session, applicant: str, items: list[str] | None, before: str | None, limit: int
-) -> list[JointCase]:
+def list_of(session: Session, scope: Scope, before: str | None, limit: int) -> list[JointCase]:
     """List the applicant's joint cases, the newest first."""
-    values = {"applicant": applicant, "items": items, "before": before, "limit": limit}
+    values = scope.values | {"before": before, "limit": limit}
     return [JointCase(*row) for row in session.execute(_LIST, values)]
 
 

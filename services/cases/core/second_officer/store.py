@@ -12,6 +12,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
+from onehall.contracts.actors import Actor
+from onehall.contracts.regions import area_of
+from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.second_officer.domain import ACTIONS, CONFIRMED, ENDED, Approval, Request
 from services.cases.rules.workflow.case import Case
 
@@ -80,7 +83,7 @@ _CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
 _LIST: Final = f"""
 SELECT {", ".join(f"request.{name}" for name in _NAMES if name != "id")}, CAST(request.id AS text) AS id, {_CASE}
 FROM second_officer_requests AS request JOIN cases ON cases.number = request.number
-WHERE request.department = :department AND request.ended_at IS NULL%s
+WHERE request.department = :department AND request.ended_at IS NULL AND NOT {has_conflict()}%s
 ORDER BY request.asked_at, request.number LIMIT :most
 """  # noqa: S608
 _CONDITIONS: Final = {
@@ -130,11 +133,11 @@ def list_requesters(session: Session, number: str) -> dict[datetime, str]:
 
 
 def list_waiting(
-    session: Session, department: str, area: str | None, after: tuple[datetime, str] | None, limit: int
+    session: Session, officer: Actor, after: tuple[datetime, str] | None, limit: int
 ) -> list[tuple[Request, Case]]:
-    """List the open requests of a department with their cases, the oldest first. `area` is the beginning of a region's
-    code."""
-    values: dict[str, Any] = {"department": department, "most": limit}
+    """List the open requests of a department with their cases, the oldest first."""
+    area = area_of(officer)
+    values = conflict_values(officer) | {"department": officer.department or "", "most": limit}
     values |= {"area": area} if area else {}
     values |= {"asked_at": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)

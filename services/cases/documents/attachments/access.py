@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import is_applicant, is_in_scope, may_file
 from onehall.contracts.errors import ASSIGNMENT, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core import draft_access
@@ -101,7 +102,7 @@ def _draft(tx: Transaction, draft: object) -> UploadTarget:
     subject = roles.applicant_of(tx.actor).subject
     known = draft_access.require_id(draft)
     row = tx.session.execute(_DRAFT, {"id": known}).one_or_none()
-    if row is None or row.applicant != subject or not draft_access.may_access(tx.actor, row.item):
+    if row is None or row.applicant != subject or not may_file(tx.actor, row.item):
         raise NotFound("draft", known)
     return UploadTarget(subject, row.item, row.item_version, draft=known)
 
@@ -216,23 +217,23 @@ def _is_covered(tx: Transaction, attachment: Attachment) -> bool:
     if tx.actor.mandate is None:
         return True
     if attachment.joint is not None:
-        return _covers_joint(tx.session, tx.actor, tx.actor.mandate, attachment.joint)
+        return _covers_joint(tx.session, tx.actor, attachment.joint)
     if attachment.number is not None:
         case = case_store.load_case(tx.session, attachment.number)
-        return case is not None and tx.actor.mandate.covers(case.item, case.number)
+        return case is not None and is_applicant(tx.actor, case.target)
     row: Any = tx.session.execute(_DRAFT, {"id": attachment.draft}).one_or_none() if attachment.draft else None
-    return row is not None and tx.actor.mandate.covers(row.item)
+    return row is not None and may_file(tx.actor, row.item)
 
 
 def acts_for_whole(session: Session, actor: Actor, number: str) -> bool:
     """Return whether the actor may act for the whole joint case. A mandate may cover only some of its parts."""
     found = joint_store.load(session, number)
-    return actor.mandate is None or (found is not None and actor.mandate.covers(found.item, number))
+    return found is not None and is_in_scope(actor.mandate, found.target)
 
 
-def _covers_joint(session: Session, actor: Actor, mandate: Mandate, number: str) -> bool:
+def _covers_joint(session: Session, actor: Actor, number: str) -> bool:
     """Return whether the mandate covers the whole joint case or at least one of its parts."""
     if acts_for_whole(session, actor, number):
         return True
     cases = [part.case for part in joint_store.load_parts(session, number) if part.case]
-    return any(mandate.covers(case.item, case.number) for case in cases)
+    return any(is_applicant(actor, case.target) for case in cases)

@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from onehall.contracts import access as access_terms
 from services.cases.core import access_log
+from services.cases.core.authorization_sql import Scope
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, joint_documents, store
 from services.cases.documents.attachments.access import require_target
@@ -25,7 +26,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     """Map the documents of a draft or case to the files that the same person handed in for them the last time.
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Somebody who acts for the person sees only
-    files of the items that their mandate covers. The access is logged.
+    files of the cases that their mandate covers. The access is logged.
     """
     upload_target = require_target(tx, target)
     description = joint_documents.described(tx.catalogue, tx.item(upload_target.item, upload_target.item_version))
@@ -38,9 +39,9 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     found: dict[str, list[dict[str, Any]]] = {}
     numbers: dict[str, str | None] = {}
     for item, version, file in store.list_filed(
-        tx.session, tx.ciphers.files, upload_target.applicant, tx.now - MAX_AGE
+        tx.session, tx.ciphers.files, Scope(upload_target.applicant, tx.actor.mandate), tx.now - MAX_AGE
     ):
-        if file.number == upload_target.number or not (tx.actor.mandate is None or tx.actor.mandate.covers(item)):
+        if file.number == upload_target.number:
             continue
         described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
         code = codes_by_proofs.get(_proofs_of(described.get(file.document, {})))

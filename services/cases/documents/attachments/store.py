@@ -16,6 +16,7 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment
 
@@ -82,7 +83,7 @@ _FILED = text(
     f"""
     WITH filed AS (
         SELECT number AS filed, item, item_version FROM cases
-        WHERE applicant = :applicant AND status <> 'withdrawn' ORDER BY number DESC LIMIT :most
+        WHERE {in_scope()} AND status <> 'withdrawn' ORDER BY number DESC LIMIT :most
     )
     SELECT item, item_version, {_columns_in("filed")} FROM filed JOIN attachments ON number = filed
     WHERE applicant = :applicant AND status = 'clean' AND created_at >= :since
@@ -266,11 +267,11 @@ def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[Atta
 
 
 def list_filed(
-    session: Session, cipher: DataCipher, applicant: str, since: datetime
+    session: Session, cipher: DataCipher, scope: Scope, since: datetime
 ) -> list[tuple[str, int, Attachment]]:
     """Return the files that the person has handed in after `since` for their last cases. Each comes with the case's
     item and its version."""
-    rows = session.execute(_FILED, {"applicant": applicant, "since": since, "most": domain.MAX_EARLIER_CASES})
+    rows = session.execute(_FILED, scope.values | {"since": since, "most": domain.MAX_EARLIER_CASES})
     return [(row.item, row.item_version, _from_row(row, cipher)) for row in rows]
 
 

@@ -7,7 +7,6 @@ from typing import Any
 
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
-from onehall.contracts.regions import area_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, time_view
 from services.cases.documents.declarations import store
@@ -35,9 +34,7 @@ def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
 def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List approved cases of the officer's department with unchecked declarations, by their deadline."""
     size, today = require_limit(limit), day_of(tx.now)
-    rows = store.list_to_check(
-        tx.session, tx.actor.department or "", area_of(tx.actor), _decode_cursor(cursor), size + 1
-    )
+    rows = store.list_to_check(tx.session, tx.actor, _decode_cursor(cursor), size + 1)
     return page(
         rows,
         size,

@@ -13,6 +13,8 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from onehall.contracts.actors import Actor
+from onehall.contracts.regions import area_of
+from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.documents.declarations.domain import Check, Declaration
 from services.cases.rules.workflow.case import Case
 
@@ -71,7 +73,8 @@ _DROP_CHECK = text("DELETE FROM declaration_checks WHERE number = :number")
 _TO_CHECK = f"""
 SELECT k.due_on, {", ".join(f"c.{field.name}" for field in fields(Case))}
 FROM declaration_checks AS k JOIN cases AS c ON c.number = k.number
-WHERE k.department = :department AND k.outcome IS NULL%s ORDER BY k.due_on, k.number LIMIT :most
+WHERE k.department = :department AND k.outcome IS NULL AND NOT {has_conflict("c")}%s
+ORDER BY k.due_on, k.number LIMIT :most
 """  # noqa: S608
 _CONDITIONS: Final = {
     "area": f" AND {in_area('k.region')}",
@@ -158,10 +161,11 @@ def drop_check(session: Session, number: str) -> None:
 
 
 def list_to_check(
-    session: Session, department: str, area: str | None, after: tuple[date, str] | None, limit: int
+    session: Session, officer: Actor, after: tuple[date, str] | None, limit: int
 ) -> list[tuple[date, Case]]:
-    """List cases with the deadline for their check, the earliest first. `area` is the beginning of a region's code."""
-    values: dict[str, Any] = {"department": department, "most": limit}
+    """List cases with the deadline for their check, the earliest first."""
+    area = area_of(officer)
+    values = conflict_values(officer) | {"department": officer.department or "", "most": limit}
     values |= {"area": area} if area else {}
     values |= {"due_on": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)

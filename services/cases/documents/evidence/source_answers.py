@@ -42,18 +42,20 @@ def source_of(actor: Actor) -> tuple[str, str] | None:
 def is_source(tx: Transaction, evidence: Evidence) -> bool:
     """Return whether the actor may answer this request for its source.
 
-    Nobody answers about themselves. An officer of a region's hall answers only for cases of that region.
+    Nobody answers about themselves, or with a conflict of interest. An officer of a region's hall answers only for
+    cases of that region.
     """
-    is_own = evidence.applicant in (tx.actor.subject, *tx.actor.represents)
-    if is_own or source_of(tx.actor) != (evidence.source_kind, evidence.source):
+    if source_of(tx.actor) != (evidence.source_kind, evidence.source):
         return False
     if domain.is_shared(evidence) or not evidence.number:
         # the request was made for another part of the joint case, or for a draft, and only registers answer for drafts
         return False
-    if tx.actor.region is None:
+    if roles.is_api_client(tx.actor) and tx.actor.region is None:
         return True
     case = cases.load_case(tx.session, evidence.number)
-    return case is not None and is_competent(tx.actor, evidence.source, case.region)
+    if case is None or not roles.is_unrelated(tx.actor, case):
+        return False
+    return tx.actor.region is None or is_competent(tx.actor, evidence.source, case.region)
 
 
 def allowed_to(tx: Transaction, evidence: Evidence) -> Allowed | None:

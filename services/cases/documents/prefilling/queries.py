@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.authorization import Target, is_applicant, may_file
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import Known
 from services.cases.catalogue.in_memory import ServiceItem
@@ -67,15 +68,11 @@ def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:
     """Yield the facts in certificates and cases. An agent only gets those of items that their mandate covers."""
     day = filing_day(tx.now)
     for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
-        if _may_see(tx, result.item):
+        if may_file(tx.actor, result.item):
             yield _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
     for case in store.list_answered(tx.session, applicant, MAX_CASES):
-        if _may_see(tx, case.item):
+        if is_applicant(tx.actor, Target(applicant, case.item, joint_item=case.joint_item)):
             yield _of(tx, applicant_facts.CASE, case, case.form)
-
-
-def _may_see(tx: Transaction, item: str) -> bool:
-    return tx.actor.mandate is None or tx.actor.mandate.covers(item)
 
 
 def _of(tx: Transaction, source: str, filed: Any, answers: Mapping[str, Any]) -> Known:

@@ -21,12 +21,14 @@ _SAVE = Prepared(
 
 
 def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]]:
-    """List `item`, `item_version` and `form` of the last cases, the newest first.
+    """List `item`, `item_version`, `joint_item` and `form` of the last cases, the newest first.
 
     Withdrawn cases are left out, because their answers may have been wrong.
     """
     row = cases.c
-    found = select(row.item, row.item_version, row.form).where(row.applicant == applicant, row.status != WITHDRAWN)
+    found = select(row.item, row.item_version, row.joint_item, row.form).where(
+        row.applicant == applicant, row.status != WITHDRAWN
+    )
     return list(session.execute(found.order_by(row.number.desc()).limit(limit)))
 
 

@@ -15,6 +15,7 @@ from chassis.domain.case_responses import DraftView, SavedDraft
 from chassis.messaging import outbox
 from onehall.contracts import access
 from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
 from services.cases.catalogue.applicant_facts import SOURCES
@@ -298,7 +299,7 @@ def _schedule_expiry_check(session: Session, draft_id: str, applicant: str, at: 
 
 
 def _require_mine(actor: Actor, draft: Draft) -> None:
-    if not draft_access.may_access(actor, draft.item):
+    if not may_file(actor, draft.item):
         raise NotFound("draft", draft.id)
 
 

@@ -15,8 +15,8 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotFound
-from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view
 from services.cases.filing.drafts.queries import load_draft
@@ -65,7 +65,7 @@ def peek(tx: Transaction, token: str) -> dict[str, Any]:
     This does not use up the code, because a browser may load a link before anybody clicks it.
     """
     item = tx.session.execute(_PEEK, _params(tx.actor, token, tx.now)).scalar_one_or_none()
-    if item is None or not draft_access.may_access(tx.actor, item):
+    if item is None or not may_file(tx.actor, item):
         raise NotFound("handover")
     return {"item": item}
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
+from onehall.contracts.authorization import Target, is_applicant
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.beneficiary_name import named
@@ -26,14 +27,14 @@ _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
 _LIST: Final = Prepared(
     "existing",
     f"""
-    SELECT c.number, c.item, c.joint, c.status, c.submitted_at, r.valid_until, {named("c")} AS named
+    SELECT c.number, c.item, c.joint, c.joint_item, c.status, c.submitted_at, r.valid_until, {named("c")} AS named
     FROM cases c LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
     WHERE c.applicant = :applicant AND c.item = ANY (CAST(:items AS text[])) AND (
         c.status IN ({_OPEN}) OR c.decision = 'approved' AND c.item = ANY (CAST(:lasting AS text[]))
         AND r.number IS NOT NULL AND (r.valid_until IS NULL OR r.valid_until >= CAST(:today AS date))
     )
     UNION ALL
-    SELECT NULL, p.item, j.number, 'waiting', j.submitted_at, NULL, {named("p", "j")}
+    SELECT NULL, p.item, j.number, j.item, 'waiting', j.submitted_at, NULL, {named("p", "j")}
     FROM joint_cases j JOIN joint_parts p ON p.joint = j.number
     WHERE j.applicant = :applicant AND p.item = ANY (CAST(:items AS text[])) AND p.form IS NOT NULL AND NOT EXISTS (
         SELECT FROM joint_parts need LEFT JOIN cases ON cases.number = need.number
@@ -56,7 +57,7 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
     own = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
     items = [sibling for code in own for sibling in district_selection.codes_of(tx.catalogue, code)]
     lasting = [code for code in items if _is_lasting(tx, code)]
-    mandate, today = tx.actor.mandate, filing_day(tx.now)
+    today = filing_day(tx.now)
     params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
     params["named_by"] = tx.catalogue.named_by
     return [
@@ -71,7 +72,7 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
             "valid_until": row.valid_until.isoformat() if row.valid_until else None,
         }
         for row in _LIST.execute(tx.session, params)
-        if (mandate is None or mandate.covers(row.item, row.number))
+        if is_applicant(tx.actor, Target(tx.actor.subject, row.item, row.number, row.joint, row.joint_item))
         and not is_renewable(row.valid_until, _result_of(tx, row.item), today)
     ]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
 from onehall.contracts import access
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import conditional_documents
 from onehall.contracts.regions import is_within
@@ -43,7 +44,7 @@ def list_drafts(tx: Transaction, item: str | None = None) -> DraftList:
     mine: list[DraftRow] = [
         {**listed_view(row, tx), "named": named_in(tx, row.id, row.item, bytes(row.content))}
         for row in rows
-        if draft_access.may_access(tx.actor, row.item)
+        if may_file(tx.actor, row.item)
     ]
     return {"items": mine, "next": None}
 
@@ -117,6 +118,6 @@ def load_draft(tx: Transaction, draft_id: str) -> Draft:
     draft = store.load(tx.session, tx.ciphers.drafts, known, applicant.subject)
     if draft is None:
         raise not_found(tx, known)
-    if not draft_access.may_access(tx.actor, draft.item):
+    if not may_file(tx.actor, draft.item):
         raise NotFound("draft", draft_id)
     return draft

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -94,7 +95,6 @@ def _held(tx: Transaction, certificate_type: str, account: Mapping[str, Any]) ->
     mandate covers.
     """
     own = list(applicant_facts.of_account(account))
-    mandate = tx.actor.mandate
     found = []
     for result, content in certificates_of(tx, tx.actor.subject or "", certificate_type, tx.now):
         # use the marks of today's form, because older versions of the form do not say which fields are about the
@@ -103,6 +103,6 @@ def _held(tx: Transaction, certificate_type: str, account: Mapping[str, Any]) ->
         is_about = applicant_facts.is_about(
             applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own
         )
-        if is_about and (mandate is None or mandate.covers(result.item)):
+        if is_about and may_file(tx.actor, result.item):
             found.append(result)
     return found

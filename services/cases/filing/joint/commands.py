@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any, Final
 
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
@@ -123,8 +122,6 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
 
 
 def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
-    # the mandate was checked for the whole joint case, so it covers each part
-    applicant = replace(tx.actor, mandate=None)
     for part in parts:
         if part.case is None:
             store.withdraw(tx.session, number, part.item, tx.now)
@@ -132,4 +129,4 @@ def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
             form_versions.delete_for_part(tx.session, number, part.item)
             store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
         else:
-            case_actions.act_on_case(tx.acting_as(applicant), part.case.number, "withdraw")
+            case_actions.act_on_case(tx, part.case.number, "withdraw")

@@ -132,10 +132,8 @@ def _consent(
     tx: Transaction, filing: JointFiling, begun: Iterable[Case], unused: Mapping[str, Mapping[str, str]]
 ) -> None:
     """Record the consents for each part that began with the filing, if they can be used there."""
-    # the mandate was checked for the whole joint case, so it covers each part
-    applicant = replace(filing.by, mandate=None)
     for case in begun:
         item = load_resolved(tx.session, case.number, tx.item(case.item, case.item_version).description)
         sources = sources_of(item, tx.catalogue)
         if own := [code for code in filing.consents if code in sources and code not in unused[case.item]]:
-            consent.consent_with_filing(tx.acting_as(applicant), case.number, own)
+            consent.consent_with_filing(tx.acting_as(filing.by), case.number, own)

@@ -62,7 +62,7 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
             updates.noted.append(imported)
         if not legacy.assignee or row.is_begun or case.system:
             continue
-        if imported.case.assignee not in (None, case.assignee, *case.applicant_side.split()):
+        if imported.case.assignee not in (None, case.assignee, case.applicant, *case.target.agents):
             updates.assigned.append(imported)
         elif case.assignee is None:
             updates.unassigned.append(legacy.assignee)

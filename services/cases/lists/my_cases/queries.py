@@ -9,20 +9,21 @@ from typing import Any, Final
 from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Overview
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotPermitted
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress import store as progress
 from services.cases.casework.progress.views import missing_names
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.core import draft_access
+from services.cases.core.authorization_sql import Scope
 from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view, time_view
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
 from services.cases.lists.my_cases import domain, store
-from services.cases.lists.my_cases.store import Limits, Row, Scope
+from services.cases.lists.my_cases.store import Limits, Row
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.renewal import MAX_RENEWAL_DAYS, renewal_time
 
@@ -97,8 +98,7 @@ def whose_of(actor: Actor) -> Scope:
     """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for API clients."""
     if not actor.subject or roles.is_api_client(actor):
         raise NotPermitted("get_overview")
-    mandate = actor.mandate
-    return Scope(actor.subject, mandate.all_items, mandate.case) if mandate else Scope(actor.subject)
+    return Scope.of(actor)
 
 
 def _is_oneself(actor: Actor) -> bool:
@@ -127,7 +127,7 @@ def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
     `on` in each entry is the last day, or for a result the day on which it was issued.
     """
     waiting = [*_awaited(tx, found), *_ready(tx, found), *begun(tx, found)]
-    if whose.number is None and not whose.items:
+    if whose.mandate is None:
         waiting += [*_unseen(tx, found), *_ending(tx, found)]
     return domain.in_order(waiting)
 
@@ -174,7 +174,7 @@ def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
 
 def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["begun"]:
-        if draft_access.may_access(tx.actor, row["item"]):
+        if may_file(tx.actor, row["item"]):
             on = day_of(datetime.fromisoformat(row["expires_at"])).isoformat()
             changed = time_view(datetime.fromisoformat(row["updated_at"]))
             began = {"draft": row["id"], "channel": row["channel"], "updated_at": changed, "filed_as": row["filed_as"]}

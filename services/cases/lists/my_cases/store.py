@@ -14,6 +14,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.core.beneficiary_name import named
 from services.cases.filing.drafts.store import FILED_AS
 from services.cases.lists.my_cases.domain import LastApplication
@@ -37,11 +38,7 @@ _IS_OPEN: Final = f"status IN ({_listed(OPEN)})"
 _IS_AWAITED: Final = (
     f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT} OR question IS NOT DISTINCT FROM '{ASKED}')"
 )
-# an agent with a mandate only sees the item or the case that the mandate covers
-_MINE: Final = (
-    "applicant = :applicant AND (CAST(:covered AS text[]) IS NULL OR item = ANY (:covered))"
-    " AND (CAST(:number AS text) IS NULL OR number = :number)"
-)
+_MINE: Final = in_scope()
 _AWAITED: Final = f"""
     SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {_IS_AWAITED}
     ORDER BY answer_by, number LIMIT :max_waiting
@@ -61,9 +58,7 @@ _READY: Final = f"""
     SELECT c.number, c.item, c.item_version, {named("c")} AS named, r.issued_on
     FROM results r JOIN cases c ON c.number = r.number
     WHERE r.holder = :applicant AND r.issued_at > :since AND r.status = 'valid' AND r.decision = 'approved'
-        AND c.status = 'closed' AND c.delivered_by IS NULL
-        AND (CAST(:covered AS text[]) IS NULL OR c.item = ANY (:covered))
-        AND (CAST(:number AS text) IS NULL OR c.number = :number)
+        AND c.status = 'closed' AND c.delivered_by IS NULL AND {in_scope("c")}
     ORDER BY r.issued_at DESC, r.id LIMIT :max_waiting
 """  # noqa: S608
 # a certificate whose holder has applied again needs no reminder
@@ -116,19 +111,6 @@ _DECLINE: Final = text(
 )
 _UNDO_DECLINE: Final = text("DELETE FROM declined_offers WHERE subject = :subject AND item = :item")
 _FORGET: Final = text("DELETE FROM declined_offers WHERE subject = :subject")
-
-
-@dataclass(frozen=True, slots=True)
-class Scope:
-    """The person whose cases are read. For an agent, `items` or `number` limits them to what the mandate covers."""
-
-    applicant: str
-    items: tuple[str, ...] = ()
-    number: str | None = None
-
-    @property
-    def values(self) -> dict[str, object]:
-        return {"applicant": self.applicant, "covered": list(self.items) or None, "number": self.number}
 
 
 @dataclass(frozen=True, slots=True)

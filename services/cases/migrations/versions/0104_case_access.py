@@ -1,4 +1,4 @@
-"""Store with each case what decides who may act on it: the item of its joint case, and the company that it states.
+"""Store with each case the item of its joint case, because a mandate for this item covers the part.
 
 The indexes find the few cases in which a member of staff has a conflict of interest.
 """
@@ -13,9 +13,7 @@ down_revision = "0103"
 
 def upgrade() -> None:
     with op.get_context().autocommit_block():
-        op.execute(
-            "ALTER TABLE cases ADD COLUMN IF NOT EXISTS joint_item text, ADD COLUMN IF NOT EXISTS stated_company text"
-        )
+        op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS joint_item text")
         # Version skew with 0.5: it files parts without `joint_item`. Drop the trigger afterwards.
         op.execute(
             """
@@ -53,11 +51,11 @@ def upgrade() -> None:
             "cases_of_agent",
             "cases USING gin (string_to_array(agents, ' ')) WITH (fastupdate = off) WHERE agents IS NOT NULL",
         )
-        # Without statistics, the planner takes the new column for filled, and would read the whole table.
+        # Without statistics, the planner takes this new column for filled, and would read the whole table.
         op.execute("ANALYZE cases (stated_company)")
 
 
 def downgrade() -> None:
     op.execute("DROP FUNCTION fill_joint_item CASCADE")
-    op.execute("DROP INDEX cases_of_agent")
-    op.execute("ALTER TABLE cases DROP COLUMN joint_item, DROP COLUMN stated_company")
+    op.execute("DROP INDEX cases_of_agent, cases_of_stated_company")
+    op.execute("ALTER TABLE cases DROP COLUMN joint_item")

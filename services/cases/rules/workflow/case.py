@@ -8,6 +8,7 @@ from datetime import date, datetime
 from typing import Any
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Target
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.events import CaseEvent
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
@@ -24,7 +25,7 @@ class Case:
     `asked_at` is the time of the last request for a correction; the first request names everything that is missing.
     Reopening an approved case resets it. `answer_by` is the last day for the applicant's answer. If it was counted, it
     is the last of `answer_days` working days after `answer_from`. `joint` is the number of the joint case that it
-    belongs to.
+    belongs to, and `joint_item` the item of this joint case.
 
     `reach` says whether the request has reached the applicant (`undelivered_request_hold`). It is None if a message
     has, and until something else is known.
@@ -93,6 +94,7 @@ class Case:
     is_beyond_statute: bool = False
     is_due_tentative: bool = False
     joint: str | None = None
+    joint_item: str | None = None
     filed_hall: str | None = None
     papers: str | None = None
     language: str | None = None
@@ -128,9 +130,10 @@ class Case:
         return None if self.is_with_system else self.assignee
 
     @property
-    def applicant_side(self) -> str:
-        """Return the accounts of the applicant and of the agents who have acted for them, separated by spaces."""
-        return f"{self.applicant} {self.agents}" if self.agents else self.applicant
+    def target(self) -> Target:
+        """Return what authorization needs to know of the case."""
+        agents = tuple((self.agents or "").split())
+        return Target(self.applicant, self.item, self.number, self.joint, self.joint_item, agents, self.stated_company)
 
     @property
     def handled_by(self) -> str:

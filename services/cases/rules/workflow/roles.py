@@ -9,6 +9,7 @@ from typing import Any
 
 from onehall.contracts import regions
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Relation, may_file, relation
 from onehall.contracts.errors import (
     ASSIGNMENT,
     DEREGISTERED,
@@ -131,7 +132,7 @@ def require_assurance(actor: Actor, level: int) -> None:
 
 def require_mandate_for(actor: Actor, item: str) -> None:
     """Check that the agent's mandate covers this item. A mandate for one case allows no new filing."""
-    if actor.mandate is not None and not actor.mandate.covers(item):
+    if not may_file(actor, item):
         raise NotPermitted("submit_case")
 
 
@@ -146,10 +147,9 @@ def require_registered(account: Mapping[str, Any] | None) -> None:
         raise NotPermitted("submit_case", DEREGISTERED)
 
 
-def is_own(actor: Actor, case: Case) -> bool:
-    """Return whether the case counts as the actor's own: they are its applicant, are the applicant's guardian or agent,
-    or have acted for the applicant in it."""
-    return actor.subject in case.applicant_side.split() or case.applicant in actor.represents
+def is_unrelated(actor: Actor, case: Case) -> bool:
+    """Return whether the actor can have a role of staff in the case: it is not theirs, and they have no conflict."""
+    return relation(actor, case.target) is Relation.NONE
 
 
 def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
@@ -160,14 +160,13 @@ def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
     officer of a region's hall sees the cases that are decided in that region.
     Whoever is asked for an opinion sees the case while the question is open.
     """
-    if actor.mandate is not None and not actor.mandate.covers(case.item, case.number):
-        return ()
     if actor.program is not None and case.assignee != actor.program:
         # a department's own system works only on the cases that it has
         return ()
-    if actor.subject == case.applicant:
+    related = relation(actor, case.target)
+    if related is Relation.APPLICANT:
         return (CITIZEN,)
-    if is_own(actor, case):
+    if related is not Relation.NONE:
         return ()
     in_department = is_of_department(actor, case)
     if is_api_client(actor):
@@ -190,7 +189,7 @@ def party_of(department: str, account: str | None = None) -> str:
 def is_adviser(actor: Actor, case: Case) -> bool:
     """Return whether this officer, or their department, is asked for an opinion on the case now. API clients are never
     asked, and neither is the applicant."""
-    if case.advisers is None or case.status in ENDED or is_own(actor, case) or actor.program is not None:
+    if case.advisers is None or case.status in ENDED or not is_unrelated(actor, case) or actor.program is not None:
         return False
     if not (is_staff(actor) and actor.has_role(OFFICER) and regions.is_competent(actor, actor.department, case.region)):
         return False
@@ -244,4 +243,4 @@ def error_for_stranger(actor: Actor, case: Case, action: str) -> Exception:
         return NotPermitted(action, ASSIGNMENT)
     if not actor.has_role(OFFICER) or actor.mandate is not None:
         return NotFound("case", case.number)
-    return NotPermitted(action, OWN_CASE) if is_own(actor, case) else NotPermitted(action)
+    return NotPermitted(action) if is_unrelated(actor, case) else NotPermitted(action, OWN_CASE)
