@@ -12,6 +12,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from onehall.contracts.release import release_of
 
+FINISHED: Final = "upgrade-finished"
+"""The scheduled event with which a service begins the work that has waited for the end of an upgrade."""
+
 _LIST: Final = text("SELECT version FROM finished_releases")
 _ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON CONFLICT DO NOTHING")
 

@@ -6,7 +6,8 @@ import sys
 
 import click
 
-from chassis.db import feature_gates
+from chassis.db import feature_gates, job_scheduler
+from chassis.util import clock
 from cli.common import process_status
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
@@ -39,6 +40,7 @@ def finish(yes: bool) -> None:
     for service in services:
         with database_of(service).transaction() as session:
             feature_gates.add(session, VERSION)
+            job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
             note_change(session, "upgrade", service, f"to {VERSION} finished")
     click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
 

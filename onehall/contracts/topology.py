@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from onehall.contracts.events import EVENTS, AccountsJoined, Event, EvidenceAnswered, StaffEvent
+from onehall.contracts.events import EVENTS, AccountsJoined, CompanyChanged, Event, EvidenceAnswered, StaffEvent
 
 SERVICES = ("identity", "cases", "notify", "rating")
 
@@ -35,7 +35,7 @@ sequence without gaps. `ACCESS_LOG` and `WORKPLACES` are the exceptions."""
 
 WORKPLACES = ("cases", "rating")
 """The services that assign work to staff. From `identity` they get only changes of staff, which no other service gets,
-and the event that accounts were joined. So they get no message each time a citizen signs in."""
+joined accounts and changed companies. So they get no message each time a citizen signs in."""
 
 ACCESS_LOG = "identity"
 """The service that keeps the access log. From other services it gets only the events about accesses to citizens' data,
@@ -125,8 +125,8 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
     """Return the event types of the publisher `source` that a service gets.
 
     Events about accesses to citizens' data go only to the service that keeps the access log. From `identity`, changes
-    of staff go only to `WORKPLACES`, which get nothing else but joined accounts. The other services get all other
-    events of `identity`.
+    of staff go only to `WORKPLACES`, which get nothing else but joined accounts and changed companies. The other
+    services get all other events of `identity`.
     """
     if service == ACCESS_LOG:
         return tuple(event for event in events_of(source) if event.is_alone)
@@ -134,7 +134,7 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
         return tuple(
             event
             for event in events_of(source)
-            if event is AccountsJoined or issubclass(event, StaffEvent) == (service in WORKPLACES)
+            if event in (AccountsJoined, CompanyChanged) or issubclass(event, StaffEvent) == (service in WORKPLACES)
         )
     return tuple(event for event in events_of(source) if not event.is_alone)
 

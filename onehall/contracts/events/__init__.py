@@ -44,7 +44,7 @@ from onehall.contracts.events.cases import (
     CorrectionRequested,
 )
 from onehall.contracts.events.city import CityAnnounced
-from onehall.contracts.events.companies import CompanyMembersChanged
+from onehall.contracts.events.companies import CompanyChanged, CompanyMembersChanged
 from onehall.contracts.events.declarations import CaseDeclarationChecked, CaseDeclarationOverdue, CaseDeclared
 from onehall.contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring, DraftItemWithdrawn
 from onehall.contracts.events.evidence import (
@@ -280,6 +280,7 @@ EVENTS: tuple[type[Event], ...] = (
     StaffAppointed,
     StaffLeft,
     CompanyMembersChanged,
+    CompanyChanged,
 )
 
 EVENT_OF: dict[tuple[str, str], type[Event]] = {(event.source, event.type): event for event in EVENTS}
@@ -362,6 +363,7 @@ __all__ = [
     "CertificateEnding",
     "CityAnnounced",
     "CodeIssued",
+    "CompanyChanged",
     "CompanyMembersChanged",
     "CorrectionRequested",
     "DataViewed",

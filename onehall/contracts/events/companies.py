@@ -1,4 +1,4 @@
-"""Events about who may act for a company."""
+"""Events about companies, and who may act for them."""
 
 from __future__ import annotations
 
@@ -29,3 +29,30 @@ class CompanyMembersChanged(Event):
     @property
     def subject(self) -> str:
         return self.company
+
+
+@dataclass(frozen=True, slots=True)
+class CompanyChanged(Event):
+    """A company as it is now, for the services that keep a copy. The highest `version` is the newest.
+
+    Code, name and address are public in the company register. `state` is `registered` or `deregistered`. `members` are
+    accounts, separated by spaces, or `-`.
+    """
+
+    type = "company.changed"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    company: str
+    version: int
+    credit_code: str
+    company_name: str
+    company_address: str
+    state: str
+    members: LongText
+
+    @property
+    def subject(self) -> str:
+        return self.notice

@@ -24,6 +24,7 @@ from services.identity.core.rate_limits.domain import COMPANY_INVITATION
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import store
+from services.identity.delegation.companies.announcement import announce
 from services.identity.delegation.companies.domain import (
     MANAGED_ROLES,
     MAX_COMPANIES_OF_STAFF,
@@ -226,3 +227,5 @@ def publish(tx: Transaction, member: CompanyMember, change: str) -> None:
     items = " ".join(member.items) or "-"
     event = CompanyMembersChanged(member.company, str(member.person), change, member.role, items)
     outbox.add(tx.session, event, sequence=identity_store.next_sequence(tx.session, member.company), actor=tx.actor)
+    if change != "invited":
+        announce(tx.session, member.company, tx.now)

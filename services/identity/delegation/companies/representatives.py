@@ -18,6 +18,7 @@ from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import members, store
+from services.identity.delegation.companies.announcement import announce
 from services.identity.delegation.companies.domain import (
     RELEASE,
     SECOND_CLERK_PERIOD,
@@ -62,7 +63,8 @@ def confirm(tx: Transaction, credit_code: object, name: object, address: object)
 
 def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof: str) -> str:
     """Make the person the only representative, and return their membership. Both accounts are locked."""
-    store.save_licence(tx.session, company, licence)
+    if store.save_licence(tx.session, company, licence):
+        announce(tx.session, company, tx.now)
     everybody = store.list_members(tx.session, company, tx.now)
     previous, own = members.find_representative(everybody), members.find_member(everybody, person)
     if own is not None and own is previous:

@@ -58,9 +58,24 @@ def update_company(session: Session, company: str, **values: object) -> None:
     session.execute(update(companies).where(_COMPANY.subject == company).values(values))
 
 
-def save_licence(session: Session, company: str, licence: Licence) -> None:
+def save_licence(session: Session, company: str, licence: Licence) -> bool:
+    """Return whether anything has changed."""
+    stored = get_facts(session, company)
+    if licence == Licence(licence.credit_code, stored["name"], stored["address"], stored["is_deregistered"]):
+        return False
     identity_store.set_name(session, company, licence.name)
     update_company(session, company, address=licence.address, is_deregistered=licence.is_deregistered)
+    return True
+
+
+def next_version(session: Session, company: str) -> int:
+    counted = update(companies).where(_COMPANY.subject == company).values(version=_COMPANY.version + 1)
+    return int(session.execute(counted.returning(_COMPANY.version)).scalar_one())
+
+
+def list_unannounced(session: Session, after: str, limit: int) -> list[str]:
+    found = select(_COMPANY.subject).where(_COMPANY.subject > after, _COMPANY.version == 0)
+    return list(session.execute(found.order_by(_COMPANY.subject).limit(limit)).scalars())
 
 
 def get_facts(session: Session, company: str) -> CompanyFacts:

@@ -16,6 +16,7 @@ from services.identity.core.rate_limits.domain import COMPANY_CLAIM
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import members, representatives, store
+from services.identity.delegation.companies.announcement import announce
 from services.identity.delegation.companies.domain import (
     REGISTER_DELAY,
     CompanyMember,
@@ -102,7 +103,8 @@ def check_nightly(call: Call, registry: CompanyRegistry) -> bool:
 
 def _apply(tx: Transaction, company: str, licence: Licence, unconfirmed: CompanyMember | None) -> None:
     store.lock(tx.session, company)
-    store.save_licence(tx.session, company, licence)
+    if store.save_licence(tx.session, company, licence):
+        announce(tx.session, company, tx.now)
     # a deregistered company keeps its last representative, because nobody could prove a new one
     if unconfirmed is None or licence.is_deregistered or _is_ahead_of_register(tx, unconfirmed):
         return
