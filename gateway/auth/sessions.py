@@ -199,7 +199,7 @@ class Visitor:
     """The people with whom the visitor has mandates or requests for one. `identity.delegation.mandate_requests`
     describes the members."""
     companies: tuple[dict[str, Any], ...] = ()
-    """The first 20 of the visitor's companies, beginning with those that have invited them."""
+    """Up to 20 companies that have invited the visitor, and then all to which they belong."""
     is_verified: bool | None = None
     """Whether the visitor's identity is verified, or `None` if that is unknown."""
 

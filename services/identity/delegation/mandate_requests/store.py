@@ -12,6 +12,7 @@ from sqlalchemy import delete, insert, or_, select, text, update
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from onehall.contracts.responses.companies import MAX_COMPANIES
 from services.identity.core import tables
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers.domain import PHONE
@@ -32,6 +33,7 @@ from services.identity.delegation.mandate_requests.tables import mandate_request
 
 _ROW = [mandate_requests.c[field.name] for field in fields(MandateRequest)]
 _MAX_LISTED: Final = 50
+_MAX_INVITATIONS: Final = 20
 
 _FIRST = Prepared(
     "family_of_session",
@@ -72,7 +74,7 @@ _FIRST = Prepared(
     UNION ALL
     (SELECT member.id::text, 'company', company.name, NULL, NULL, member.offered_at, json_build_object(
         'company', member.company, 'items', member.items, 'needs_review', member.needs_review,
-        'is_invitation', member.accepted_at IS NULL
+        'is_invitation', member.accepted_at IS NULL, 'role', member.role
     )
     FROM company_members AS member JOIN accounts AS company ON company.subject = member.company
     WHERE member.ended_at IS NULL AND (member.accepted_at IS NOT NULL OR member.offered_at > :invited_since) AND (
@@ -80,7 +82,7 @@ _FIRST = Prepared(
             ARRAY(SELECT blind_index FROM identifiers WHERE subject = :subject AND confirmed_at IS NOT NULL)
         )
     )
-    ORDER BY member.accepted_at DESC NULLS FIRST, member.id LIMIT 20)
+    ORDER BY member.accepted_at DESC NULLS LAST, member.id LIMIT :max_companies)
     """,
 )
 
@@ -106,7 +108,7 @@ class NamedRequest:
 
 def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[dict[str, Any]]]:
     """Return what the pages show about the people who help this person or whom they help: requests and permissions to
-    act for somebody (`family`). Their first `companies` come with the same statement, so that people without one pay
+    act for somebody (`family`). All their `companies` come with the same statement, so that people without one pay
     nothing for them.
 
     `kind` says what each entry is: somebody asks the person (`asks`), the person has asked somebody (`asked`), a clerk
@@ -115,14 +117,18 @@ def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[
     person.
     """
     times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
-    rows = _FIRST.execute(session, {"subject": subject, "invited_since": now - INVITATION_LIFETIME} | times).all()
+    limits = {"invited_since": now - INVITATION_LIFETIME, "max_companies": MAX_COMPANIES + _MAX_INVITATIONS}
+    rows = _FIRST.execute(session, {"subject": subject, **limits, **times}).all()
+    companies = [{"id": row.id, "name": row.name} | row.company for row in rows if row.company]
+    invitations = [company for company in companies if company["is_invitation"]]
+    memberships = [company for company in companies if not company["is_invitation"]]
     return {
         "family": [
             {"id": row.id, "kind": row.kind, "name": row.name, "item": row.item, "number": row.number}
             for row in rows
             if not row.company
         ],
-        "companies": [{"id": row.id, "name": row.name} | row.company for row in rows if row.company],
+        "companies": invitations[:_MAX_INVITATIONS] + memberships,
     }
 
 
