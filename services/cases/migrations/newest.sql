@@ -346,6 +346,7 @@ CREATE TABLE cases (
     stated_code text,
     stated_company text,
     joint_item text,
+    call_task text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1262,7 +1263,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0105');
+INSERT INTO alembic_version VALUES ('0107');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1691,6 +1692,8 @@ CREATE INDEX cases_passed_on ON cases USING btree (handler, due_on, number) WHER
 CREATE INDEX cases_passed_on_open ON cases USING btree (handler, due_on, number) INCLUDE (status, region, assignee, due_stage, clock_from) WHERE ((handler IS NOT NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text])));
 
 CREATE INDEX cases_tentative ON cases USING btree (number) WHERE is_due_tentative;
+
+CREATE INDEX cases_to_call ON cases USING btree (department) WHERE (call_task = 'open'::text);
 
 CREATE INDEX cases_unreached ON cases USING btree (department) WHERE (reach = ANY (ARRAY['unreached'::text, 'unnamed'::text]));
 

@@ -1,5 +1,14 @@
 SET LOCAL check_function_bodies = false;
 
+CREATE FUNCTION fill_on_behalf_of() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    BEGIN
+        SELECT recipient INTO NEW.on_behalf_of FROM messages
+        WHERE event_id = NEW.event_id AND starts_with(recipient, 'company:') AND recipient <> NEW.recipient;
+        RETURN NEW;
+    END $$;
+
 CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
@@ -62,6 +71,11 @@ CREATE TABLE bulletins (
     CONSTRAINT bulletins_check2 CHECK (((withdrawn_at IS NULL) = (reason IS NULL)))
 );
 
+CREATE TABLE bundle_parts (
+    number text NOT NULL,
+    bundle text NOT NULL
+);
+
 CREATE TABLE changes (
     id bigint NOT NULL,
     at timestamp with time zone DEFAULT now() NOT NULL,
@@ -93,6 +107,12 @@ CREATE TABLE company_members (
     items text[] NOT NULL
 );
 
+CREATE TABLE company_names (
+    company text NOT NULL,
+    name text NOT NULL,
+    version bigint NOT NULL
+);
+
 CREATE TABLE deliveries (
     id uuid NOT NULL,
     event_id uuid NOT NULL,
@@ -118,6 +138,7 @@ CREATE TABLE deliveries (
     unanswered integer DEFAULT 0 NOT NULL,
     correlation_id text,
     ticket jsonb,
+    on_behalf_of text,
     CONSTRAINT deliveries_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'printed'::text, 'sent'::text, 'delivered'::text, 'failed'::text])))
 );
 
@@ -175,7 +196,8 @@ CREATE TABLE messages (
     answer_by date,
     is_helped boolean DEFAULT false NOT NULL,
     reach text,
-    ticket jsonb
+    ticket jsonb,
+    on_behalf_of text
 );
 
 CREATE TABLE news_channels (
@@ -249,7 +271,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0033');
+INSERT INTO alembic_version VALUES ('0034');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -266,6 +288,9 @@ ALTER TABLE ONLY bulletin_versions
 ALTER TABLE ONLY bulletins
     ADD CONSTRAINT bulletins_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY bundle_parts
+    ADD CONSTRAINT bundle_parts_pkey PRIMARY KEY (number);
+
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
 
@@ -274,6 +299,9 @@ ALTER TABLE ONLY city_copy
 
 ALTER TABLE ONLY company_members
     ADD CONSTRAINT company_members_pkey PRIMARY KEY (company, account);
+
+ALTER TABLE ONLY company_names
+    ADD CONSTRAINT company_names_pkey PRIMARY KEY (company);
 
 ALTER TABLE ONLY deliveries
     ADD CONSTRAINT deliveries_event_id_recipient_channel_key UNIQUE (event_id, recipient, channel);
@@ -339,6 +367,8 @@ CREATE INDEX bulletins_of_department ON bulletins USING btree (department, chang
 
 CREATE INDEX changes_at ON changes USING btree (at);
 
+CREATE INDEX deliveries_bounced ON deliveries USING btree (created_at) WHERE (last_error ~~ 'undelivered%'::text);
+
 CREATE INDEX deliveries_ended ON deliveries USING btree (created_at) WHERE (status <> 'pending'::text);
 
 CREATE INDEX deliveries_given_up ON deliveries USING btree (next_attempt_at) WHERE (status = 'failed'::text);
@@ -367,11 +397,17 @@ CREATE INDEX messages_of_matter ON messages USING btree (recipient, number, at D
 
 CREATE INDEX messages_of_recipient ON messages USING btree (recipient, at DESC, id DESC);
 
+CREATE INDEX messages_unconfirmed ON messages USING btree (at) WHERE ((event = ANY (ARRAY['question.asked'::text, 'case.approved'::text, 'case.refused'::text, 'case.not-accepted'::text])) AND (reach IS DISTINCT FROM 'reached'::text));
+
 CREATE INDEX messages_unread ON messages USING btree (recipient) WHERE (read_at IS NULL);
 
 CREATE INDEX schedule_next ON schedule USING btree (name, next_at);
 
 CREATE INDEX schedule_overdue ON schedule USING btree (name, due_at);
+
+CREATE TRIGGER fill_on_behalf_of BEFORE INSERT ON deliveries FOR EACH ROW WHEN ((new.on_behalf_of IS NULL)) EXECUTE FUNCTION fill_on_behalf_of();
+
+CREATE TRIGGER fill_on_behalf_of BEFORE INSERT ON messages FOR EACH ROW WHEN ((new.on_behalf_of IS NULL)) EXECUTE FUNCTION fill_on_behalf_of();
 
 CREATE TRIGGER wake AFTER INSERT ON bulletin_versions FOR EACH STATEMENT EXECUTE FUNCTION wake();
 

@@ -4,8 +4,8 @@ from alembic import op
 
 from chassis.tables import build_index
 
-revision = "0104"
-down_revision = "0103"
+revision = "0106"
+down_revision = "0105"
 
 
 def upgrade() -> None:
