@@ -318,6 +318,10 @@ class Item(BaseModel):
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )
+    unprovided: list[str] | None = Field(
+        default=None,
+        description="documents that are neither asked of the applicant nor fetched. Staff may request them",
+    )
     needs_verified_identity: bool | None = Field(
         default=None, description="true if only people with a verified identity can file it, and otherwise left out"
     )

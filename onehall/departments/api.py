@@ -341,6 +341,8 @@ class Item(TypedDict):
     """the level of identity assurance that the applicant needs"""
     verified_identity: NotRequired[Literal["required", "optional"] | None]
     """the item's exception to the city's choice"""
+    unprovided: NotRequired[list[str] | None]
+    """documents that are neither asked of the applicant nor fetched. Staff may request them"""
     needs_verified_identity: NotRequired[bool | None]
     """true if only people with a verified identity can file it, and otherwise left out"""
     fee: NotRequired[Fee | None]

@@ -12,6 +12,7 @@ from services.cases.catalogue import district_selection, home_page, launch_readi
 from services.cases.catalogue.blank_forms import with_blank_forms
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.item_grouping import Folding
+from services.cases.catalogue.validation.unprovided_documents import list_unprovided
 from services.cases.city import store as city_store
 from services.cases.city.commands import can_choose_identity
 from services.cases.city.cross_region import issuing_authority
@@ -109,6 +110,8 @@ class CatalogueEntrypoints(CasesBase):
     def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
         described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
+        if unprovided := list_unprovided(item, catalogue):
+            described = described | {"unprovided": [document.code for document in unprovided]}
         return declaration_rules.described(described) | {
             **issuing_authority.shown_name(self.places, catalogue, item, item.region),
             "region_name": self.places.name_of(item.region),

@@ -9,12 +9,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import count
-from typing import Any, Final
+from typing import Any, Final, Literal, get_args
 
 from onehall.contracts.questions import arithmetic, decimals, unit_conversion
 from onehall.contracts.questions.arithmetic import Gap, Value
 from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import Question, questions_of
+
+Holder = Literal["applicant", "agent", "representative", "spouse", "other"]
+HOLDERS: Final[tuple[Holder, ...]] = get_args(Holder)
+Provider = Literal["applicant", "department", "platform"]
+
+ID_CARD: Final = "resident-identity-card"
+BUSINESS_LICENCE: Final = "company-licence"
 
 _DOCUMENT_RULES: Final = ("only_if", "only_within", "required_then", "for_each")
 
@@ -101,6 +108,40 @@ class Document:
     def of(cls, described: Mapping[str, Any]) -> Document:
         asked_if = Condition(described.get("only_if", {}), described.get("only_within", {}))
         return cls(described["code"], described, asked_if, described.get("for_each"))
+
+    @property
+    def name(self) -> dict[str, str]:
+        name: dict[str, str] = self.described["name"]
+        return name
+
+    @property
+    def source(self) -> Provider:
+        source: Provider = self.described["source"]
+        return source
+
+    @property
+    def proofs(self) -> tuple[str, ...]:
+        """The document types that are accepted. Any one of them suffices."""
+        return tuple(self.described.get("proofs", ()))
+
+    @property
+    def holder(self) -> Holder | None:
+        """Whose document it is, if somebody has said so."""
+        return self.described.get("holder")
+
+    @property
+    def keys(self) -> Mapping[str, str]:
+        """The question that has the value of each key by which its issuer finds it."""
+        keys: Mapping[str, str] = self.described.get("keys", {})
+        return keys
+
+    @property
+    def is_form(self) -> bool:
+        return bool(self.described.get("is_form"))
+
+    @property
+    def is_own_id(self) -> bool:
+        return bool(self.described.get("is_own_id"))
 
     @property
     def is_required(self) -> bool:

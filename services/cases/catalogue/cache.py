@@ -114,8 +114,7 @@ def load(
 
 def _rival_issuers(items: Iterable[ServiceItem]) -> list[str]:
     """Return the items whose kind of certificate another one issues, too."""
-    results = ((item.code, item.description.get("result", {})) for item in items)
-    kinds = {code: result["code"] for code, result in results if result.get("electronic")}
+    kinds = {item.code: result.code for item in items if (result := item.result) and result.is_electronic}
     counts = Counter(kinds.values())
     return [code for code, kind in kinds.items() if counts[kind] > 1]
 

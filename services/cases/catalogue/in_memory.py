@@ -227,9 +227,9 @@ class Catalogue:
         """A closed or withdrawn item still counts, because its certificates remain evidence. Of several, the one that
         was published first (`seniority`) stays the issuer. The kind of a template's copies ends with its region."""
         issuers = [
-            (item.description["result"]["code"], item)
+            (result.code, item)
             for item in reversed(self._items.values())
-            if item.description.get("result", {}).get("electronic") and "form" in item.description
+            if (result := item.result) and result.is_electronic and "form" in item.description
         ]
 
         def precedence(kind: str, item: ServiceItem) -> tuple[bool, int, bool]:

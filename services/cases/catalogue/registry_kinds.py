@@ -28,5 +28,5 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
 
 def results_in(catalogue: Catalogue) -> list[str]:
     """Return the codes of all results that a register may have."""
-    codes = (item.description.get("result", {}).get("code") for item in catalogue.all())
-    return sorted({code for code in codes if code and code not in all_kinds() and kind_of(catalogue, code)})
+    codes = (result.code for item in catalogue.all() if (result := item.result))
+    return sorted({code for code in codes if code not in all_kinds() and kind_of(catalogue, code)})

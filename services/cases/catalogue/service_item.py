@@ -10,6 +10,7 @@ from typing import Any
 from chassis.domain import department_codes
 from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
 from onehall.contracts.questions import Document, Form
+from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rules_without_wording import rules_of
@@ -123,10 +124,21 @@ class ServiceItem:
         if not self.is_online or channel not in self.description.get("channels", ()):
             return False
         return channel != "kiosk" or all(
-            takes_pictures(each.get("accept", DEFAULT_TYPES))
-            for each in self.description.get("documents", ())
-            if Document.of(each).is_required and each["source"] == "applicant"
+            takes_pictures(document.described.get("accept", DEFAULT_TYPES))
+            for document in self.documents
+            if document.is_required and document.source == "applicant"
         )
+
+    @property
+    def documents(self) -> list[Document]:
+        # not cached, because this is asked of thousands of items at once
+        return [Document.of(described) for described in self.description.get("documents", ())]
+
+    @property
+    def result(self) -> ItemResult | None:
+        if "result" not in self.description:
+            return None
+        return ItemResult.of(self.description["result"])
 
     @cached_property
     def themes(self) -> tuple[str, ...]:
@@ -186,7 +198,7 @@ class ServiceItem:
 
         A form that was filled in here has them all. That of a case from another system may lack some.
         """
-        stated: list[str] = self.description.get("result", {}).get("fields", [])
+        stated = self.result.fields if self.result else ()
         # checking the form takes longer than all the rest of an officer's page
         if not any(name not in form and name in self._perhaps_required for name in stated):
             return []

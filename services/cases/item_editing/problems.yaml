@@ -60,6 +60,9 @@ strange: ["奇葩证明：{why}。请更改材料的来源，或者删除它", "
 source: ["来源不对：{why}。请改为由申请人提供", "Wrong source: {why}. Let the applicant provide it"]
 paper-nobody-holds: [没有事项签发这种电子证照，请重新选择或者删除这个条件, "No service issues this certificate. Choose another, or remove the condition"]
 official-twice: ["{other}也使用这个事项编码，请核对", "{other} has the same official code. Check it"]
+unprovided:
+  - 平台调取不到“{name}”，申请人不交也能提交申请。请改为由申请人提供。
+  - The platform cannot fetch “{name}”, so people would apply without it. Let the applicant provide it.
 units-unconverted:
   - 单位不一致（{units}），结果会算错。请勾选“自动换算单位”，再核对算例。
   - The units differ ({units}), so the result would be wrong. Tick “Convert units”, and check the example.

@@ -21,8 +21,8 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
     if with_papers:
         # imported guides define thousands of kinds, which nobody could choose from
         in_use = {*document_kinds.shipped(), *store.as_json(shown["source"]).split('"')}
-        results = (item.description["result"] for item in tx.catalogue.all() if "result" in item.description)
-        issued = {each["code"]: each["name"] for each in results if each["electronic"] or each["code"] in in_use}
+        results = filter(None, (item.result for item in tx.catalogue.all()))
+        issued = {result.code: result.name for result in results if result.is_electronic or result.code in in_use}
         kinds = tx.catalogue.document_kinds.items()
         shown["papers"] = {kind: each["name"] for kind, each in kinds if kind in in_use} | issued
         shown["certificates"] = list(issued)

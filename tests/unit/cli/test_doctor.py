@@ -360,6 +360,7 @@ def problems_with(monkeypatch, parts):
         "databases.check",
         "database_locks.find",
         "doubtful_formulas.find",
+        "unprovided_documents.find",
         "expiries.find",
         "manual_repairs.find",
         "wrongly_issued_results.find",

@@ -27,6 +27,7 @@ FOUND_BY = (
     "doctor/expiries",
     "doctor/places_file",
     "doctor/doubtful_formulas",
+    "doctor/unprovided_documents",
     "doctor/manual_repairs",
     "doctor/initial_setup",
     "doctor/verified_identity",

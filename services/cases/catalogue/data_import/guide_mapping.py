@@ -10,6 +10,7 @@ from typing import Any, Final, TypeVar
 
 from chassis.util.spreadsheets.cells import folded, plain_code, word
 from onehall.contracts.questions.conditional_documents import QUESTION
+from services.cases.catalogue.data_import import material_conditions
 from services.cases.catalogue.data_import.code_mapping import SEPARATORS, Words, meaning_of
 from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
 from services.cases.catalogue.data_import.guide_rows import Guide, numbers_in
@@ -22,14 +23,6 @@ _MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
 _AMOUNT: Final = re.compile(r"(?:¥|人民币)?([0-9]{1,9}(?:\.[0-9]{1,2})?)元?")
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
 _NO_SITUATION: Final = "以上都不是"
-_CONDITIONAL: Final = re.compile(
-    r"\((?:如有|若有|如适用|可选|选填|选交|非必[要需须]|(?:仅限|如涉及)[^(),;]*|[^(),;]*(?:[的时者],?还?[需须应]?提[供交]|适用))\)$"
-    r"|^[^(),;]*(?:[的时]|的(?:单位|企业|人员))(?:,还?[需须应]?|还?[需须应])[当要]?(?:同时)?(?:提[供交]|出[具示]|递交)[^;]*$"
-    r"|^(?:如(?!实)|若|凡)[^;]*[,需须应可][当要以]?(?:提[供交]|出[具示]|递交)[^;]*$"
-    r"|^(?:个人)?(?:授权)?委托书(?:原件)?$|^(?:(?:委托)?代[办理]|[被受]委?托)人的?(?:有效|居民)?身份"
-    r"|^其[他它](?:相关|有关)?(?:证明)?[材资]料$"
-)
-"""Matches the name of a material that not everybody has: one with a condition, an agent's, or "other materials"."""
 
 Entry = TypeVar("Entry")
 
@@ -202,7 +195,8 @@ class GuideContents:
         need = self._words.read(row, "necessity") or self._words.read(row, "is_required")
         if not need:
             # an officer can ask for a missing material, but nobody can file without a required one that they lack
-            is_conditional = row["needed_if"] or _CONDITIONAL.search(word(name))
+            service = f"{self._head.name} {row['situation']}"
+            is_conditional = row["needed_if"] or material_conditions.is_conditional(name, service)
             need = "optional" if is_conditional else "required"
             self._report.note_reading(row.line, "necessity", name if is_conditional else "", labels("necessity")[need])
         return "may-follow" if self._words.read(row, "may_follow") == "yes" and need == "required" else need

@@ -162,14 +162,19 @@ def _expand_documents(item: Description) -> None:
     if isinstance(documents, dict):
         papers: dict[str, Any] = {}
         service: str = item.get("service") or item["code"]
-        documents = item["documents"] = [_document(code, each, service, papers) for code, each in documents.items()]
+        is_about_others = document_name_detection.is_about_others(item)
+        documents = item["documents"] = [
+            _document(code, each, service, papers, is_about_others) for code, each in documents.items()
+        ]
         item |= {"papers": papers | item.get("papers", {})} if papers else {}
     may_follow = any(each.get("may_follow") for each in documents)
     item.setdefault("provisional_acceptance", {"open": may_follow} | ({"days": _DAYS_TO_FOLLOW} if may_follow else {}))
     item.setdefault("commitment", {"open": any(each.get("may_be_declared") for each in documents)})
 
 
-def _document(code: str, written: str | dict[str, Any], service: str, papers: dict[str, Any]) -> dict[str, Any]:
+def _document(
+    code: str, written: str | dict[str, Any], service: str, papers: dict[str, Any], is_about_others: bool
+) -> dict[str, Any]:
     """Return a document, and add its kind to `papers` if it names none."""
     own: dict[str, Any] = {"name": written} if isinstance(written, str) else dict(written)
     name = in_all_languages(own["name"])
@@ -179,7 +184,7 @@ def _document(code: str, written: str | dict[str, Any], service: str, papers: di
         document = {"required_then": document["required"]} | document | {"required": False}
     if document["source"] == "applicant":
         tests = {"is_form": document_name_detection.is_form, "is_own_id": document_name_detection.is_own_id}
-        if "for_each" in document:
+        if "for_each" in document or (is_about_others and not document_name_detection.names_applicant(name["zh-Hans"])):
             # the 身份证 of a row is somebody else's
             del tests["is_own_id"]
         document |= {key: True for key, test in tests.items() if key not in own and test(name["zh-Hans"])}

@@ -31,7 +31,7 @@ from services.cases.catalogue.source.question_compiler import KEYWORDS, defaults
 from services.cases.catalogue.source.question_validation import errors_of_questions
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
-from services.cases.catalogue.validation import formula_checks, item_rules, rules
+from services.cases.catalogue.validation import formula_checks, item_rules, rules, unprovided_documents
 from services.cases.catalogue.validation.changed_parts import find_changes
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.memoized_validator import memoized_validator
@@ -161,6 +161,8 @@ def check_together(report: Report, published: Sequence[Description]) -> None:
         ]
         proof_codes = {proof for each in new for document in each.get("documents", ()) for proof in document["proofs"]}
         report.errors += [_with_proposal(each, proof_codes, known) for each in rules.errors_across_items(new, old)]
+        if not report.errors:
+            report.warnings += unprovided_documents.list_warnings(new, old)
     _check_copies(report, others, {each["code"]: each for each in published})
     for file in report.files:
         _check_codes_stay(report, file, published)

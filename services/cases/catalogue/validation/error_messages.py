@@ -334,6 +334,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "not-held": ("平台并不掌握", "平台並不掌握", "the platform does not have it"),
     "no-department": ("没有部门出具", "沒有部門出具", "no department gives it"),
+    "unprovided": (
+        "“{name}”既不要求申请人提交，也无法调取。请删除 source，或者写 source: department 和 keys",
+        "「{name}」既不要求申請人提交，也無法調取。請刪除 source，或者寫 source: department 和 keys",
+        "“{name}” is neither asked of the applicant nor fetched. Remove source, or write source: department with keys",
+    ),
     "part-unknown": (
         "{part} 不是本目录中可以申报的事项",
         "{part} 不是本目錄中可以申報的事項",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from services.cases.catalogue import document_kinds
+from onehall.contracts.questions import Document
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import stated_in
@@ -18,7 +18,7 @@ def sources_of(item: Mapping[str, Any], catalogue: Catalogue) -> dict[str, Sourc
 
     A document without `keys` cannot be fetched, because its source could not search for it.
     """
-    found = (_source(document, item, catalogue) for document in item.get("documents", ()))
+    found = (_source(Document.of(document), item, catalogue) for document in item.get("documents", ()))
     return {source.document: source for source in found if source is not None}
 
 
@@ -30,29 +30,31 @@ def either_way(documents: Iterable[Mapping[str, Any]]) -> set[str]:
     return {each["code"] for each in documents if each["source"] == "applicant" and each.get("keys")}
 
 
-def _source(document: Mapping[str, Any], item: Mapping[str, Any], catalogue: Catalogue) -> Source | None:
-    if document["source"] == "platform" or not document.get("keys"):
+def _source(document: Document, item: Mapping[str, Any], catalogue: Catalogue) -> Source | None:
+    if document.source == "platform" or not document.keys:
         return None
-    for document_kind, kind, code, is_issued_here in _givers(document["proofs"], item, catalogue):
+    for document_kind, kind, code, is_issued_here in _givers(document.proofs, item, catalogue):
         return Source(
-            document=document["code"],
+            document=document.code,
             paper=document_kind,
             kind=kind,
             code=code,
-            keys=document["keys"],
-            answer_days=document.get("answer_days", DEFAULT_ANSWER_DAYS),
+            keys=document.keys,
+            answer_days=document.described.get("answer_days", DEFAULT_ANSWER_DAYS),
             is_issued_here=is_issued_here,
         )
     return None
 
 
-def _givers(proofs: list[str], item: Mapping[str, Any], catalogue: Catalogue) -> Iterator[tuple[str, str, str, bool]]:
-    known = {**item.get("papers", {}), **document_kinds.shipped()}
+def _givers(
+    proofs: Iterable[str], item: Mapping[str, Any], catalogue: Catalogue
+) -> Iterator[tuple[str, str, str, bool]]:
     for document_kind in proofs:
         issuer = catalogue.issuer_of(document_kind)
         if issuer is not None:
             yield document_kind, DEPARTMENT, issuer.department, True
-        giver = known.get(document_kind, {}).get("given_by", {})
+        known = item.get("papers", {}).get(document_kind) or catalogue.document_kinds.get(document_kind, {})
+        giver = known.get("given_by", {})
         for kind in (DEPARTMENT, ORGANISATION):
             if kind in giver:
                 yield document_kind, kind, giver[kind], False

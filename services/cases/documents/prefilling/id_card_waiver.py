@@ -23,7 +23,7 @@ def is_identified(
 
     The pages of a draft do not load the account. They pass the `sources` of the answers that were filled in.
     """
-    if tx.actor.acr < IN_PERSON or not any(each.get("is_own_id") for each in item.description.get("documents", ())):
+    if tx.actor.acr < IN_PERSON or not any(document.is_own_id for document in item.documents):
         return False
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)

@@ -75,4 +75,4 @@ def _errors_of_ownership(item: ServiceItem, published: dict[str, ServiceItem]) -
 
 
 def _result_of(item: ServiceItem) -> str:
-    return str(item.description.get("result", {}).get("code", ""))
+    return item.result.code if item.result else ""

@@ -14,11 +14,13 @@ from sqlalchemy import text
 from chassis.db import feature_gates
 from chassis.domain.working_days import day_of
 from chassis.util import clock
+from cli.doctor import unprovided_documents
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ItemNotOnline, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue import store, yaml_loader
 from services.cases.catalogue.publishing import seed
 from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.review import impact
 from tests.support.cases.city import Replica
 from tests.support.gateway.item_editing import HEADERS, staff_client
@@ -276,3 +278,27 @@ def test_while_people_file_every_case_keeps_its_version_and_no_answer_is_lost(pa
     parks.page("sue", "withdrawal", do="restore")
     draft = parks.call("bob", "get_draft", begun)["draft"]
     assert (draft["form"], draft["is_withdrawn"]) == (answers, False)
+
+
+def test_a_required_document_that_nobody_provides_is_refused_in_the_editor_and_not_promised_from_a_file(
+    parks, tmp_path, monkeypatch
+):
+    documents = {"book": {"name": "户口簿", "source": "department", "proofs": ["household-register"]}}
+    parks.edit(documents=documents)
+    assert parks.act("eve", "submit") == "draft"
+    assert "平台调取不到“户口簿”" in parks.page("eve")
+
+    path = tmp_path / f"{parks.code}.yaml"
+    path.write_text(json.dumps(parks.guide | {"documents": documents}))
+    report = check_files([path], [])
+    assert not report.errors
+    assert [warning.json_path for warning in report.warnings] == ["$.documents[0].source"]
+    plan = publishing.plan_files(parks.database, report.files)
+    with parks.database.transaction() as session:
+        publishing.apply(session, plan, clock.now())
+    assert parks.item()["unprovided"] == ["book"]
+    page = staff_client(parks.replica, parks.department, ROLES["eve"], "eve").get(f"/items/{parks.code}").text
+    assert "可能还会请您提供：户口簿" in page
+    assert "替您取" not in page
+    monkeypatch.setattr(unprovided_documents, "cases_database", lambda: parks.database)
+    assert f"{parks.code} (户口簿)" in str(unprovided_documents.find())

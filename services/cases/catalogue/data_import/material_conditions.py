@@ -1,0 +1,62 @@
+"""Recognises by its name a material that not everybody has, for lists that do not say which ones are necessary.
+
+A wrong yes costs a correction. A wrong no keeps people from filing at all, so the rules lean to yes.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Final
+
+from chassis.util.spreadsheets.cells import word
+
+_HAND_IN: Final = "(?:提[供交]|出[具示]|递交|交验|报送)"
+_REPLACEMENT: Final = "换[发领证]|补[发领办证]|遗失|丢失|损毁|变更|延[续期]|续期|注销|加注"
+_GROUPS: Final = (
+    "未满|不满|未成年|(?:现役)?军人|华侨|外国人|外籍|港澳|香港|澳门|台湾(?:地区|居民)|非本[地市省]|外[地省]户籍|集体户"
+)
+_AGENT: Final = "(?:(?:委托)?代[办理缴领]|[被受]委?托)人"
+
+_ALWAYS: Final = re.compile(
+    "|".join(
+        (
+            r"\((?:如有|若有|如适用|可选|选填|选交|非必[要需须])\)$",
+            r"\((?:仅限|仅在|如涉及)[^(),;]*\)$",
+            r"\([^(),;]*(?:[的时者],?还?[需须应]?提[供交]|适用|(?<![小临同及])时)\)$",
+            r"\((?:如|若|属|涉及|通过|[已未非无有])(?!效)[^(),;]*的\)$",
+            r"\([^(),;]*(?:委托|代办|代理)(?:他人)?(?:办理|申请)?的?\)$",
+            rf"^[^(),;]*(?:[的时]|的(?:单位|企业|人员))(?:,还?[需须应]?|还?[需须应])[当要]?(?:同时)?{_HAND_IN}[^;]*$",
+            rf"^[^(),;]*的{_HAND_IN}[^;的]+$",
+            rf"^(?:如(?!实)|若|凡)[^;]*[,需须应可][当要以]?{_HAND_IN}[^;]*$",
+            rf"^[^(),;、]*(?:{_GROUPS})[^(),;]*{_HAND_IN}(?!的)[^;]+$",
+            r"^\w{2,6}人员(?:提[供交]|交验)(?!的)",
+            r"^(?:委托(?:他人|代理人)?(?:办理|代办|申请)|代办)的",
+            r"^(?:申请人)?[未不]满\w{1,3}周?岁",
+            rf"^(?:个人|本人|单位|法人|代办|代理)?(?:授权)?委托书(?:原件)?(?:$|[及和、]{_AGENT})",
+            rf"^{_AGENT}的?(?:有效|居民)*(?:身份|证件)",
+            r"^其[他它](?:相关|有关)?(?:证明)?[材资]料$",
+        )
+    )
+)
+_CASES: Final = re.compile(rf"(?:^|\()((?:(?:{_REPLACEMENT})[、或/]?)+)(?:的|(?:需要)?\)$|(?<=、)[^()]*\)$)")
+"""Matches 换发的… and …（换发、补发）."""
+_GROUP: Final = re.compile(rf"^({_GROUPS})\w{{0,4}}(?:身份|证件)(?!.*表)|\(({_GROUPS})[^(),;]{{0,6}}\)$")
+_PREVIOUS: Final = re.compile(r"^(?:原|旧的?|所持有?的?)([^(),;、]{2,}?)(?:许可)?(?:证书?|执照|护照)")
+_CHANGES: Final = re.compile(f"{_REPLACEMENT}|调整|更[正名换]|转[移让入出]|迁|重新|复[核审]|年[检审]|校验|撤")
+_FIRST: Final = re.compile(f"首次|初次|新[办申设]|(?:办理|申[请领]|核发|签发|设立)[及和或、](?:{_REPLACEMENT})")
+
+
+def is_conditional(material: str, service: str) -> bool:
+    """`service` is the name of the service and of the situation. What they are about is true of all who apply."""
+    name = re.sub("[《》]", "", word(material))
+    service = word(service)
+    if _ALWAYS.search(name):
+        return True
+    may_be_first = not _CHANGES.search(service) or bool(_FIRST.search(service))
+    if cases := _CASES.search(name):
+        return may_be_first or not set(re.findall(_REPLACEMENT, service)) <= set(re.findall(_REPLACEMENT, cases[1]))
+    if previous := _PREVIOUS.search(name):
+        return may_be_first and previous[1] in service
+    if group := _GROUP.search(name):
+        return (group[1] or group[2])[:2] not in service
+    return False

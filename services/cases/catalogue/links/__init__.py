@@ -1,0 +1,1 @@
+"""Links the names of materials to document types and holders (docs/editors/document-links.md)."""
