@@ -164,6 +164,7 @@ CREATE TABLE attachments (
     sent_with text,
     uploaded_by text,
     is_private boolean DEFAULT false NOT NULL,
+    is_swept boolean DEFAULT false NOT NULL,
     CONSTRAINT attachments_check CHECK ((received <= length)),
     CONSTRAINT attachments_check1 CHECK (((draft IS NULL) OR (number IS NULL))),
     CONSTRAINT attachments_length_check CHECK ((length >= 0)),
@@ -1263,7 +1264,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0107');
+INSERT INTO alembic_version VALUES ('0108');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1640,6 +1641,8 @@ CREATE INDEX attachments_of_joint ON attachments USING btree (joint) WHERE (join
 CREATE INDEX attachments_of_uploader ON attachments USING btree (uploaded_by) WHERE (uploaded_by IS NOT NULL);
 
 CREATE INDEX attachments_sent_with ON attachments USING btree (sent_with) WHERE (sent_with IS NOT NULL);
+
+CREATE INDEX attachments_to_sweep ON attachments USING btree (number) WHERE ((NOT is_swept) AND ((answers IS NOT NULL) OR (document = ANY (ARRAY['_answer'::text, '_result'::text]))));
 
 CREATE INDEX attachments_unchecked ON attachments USING btree (created_at) WHERE (status = 'received'::text);
 

@@ -49,6 +49,7 @@ accounts = Table(
     # account, which has all its data now (`persons.account_merge`)
     Column("joined_to", Text),
     Column("staff_number", Text),  # from a sheet of staff, which recognises the person by it
+    Column("erased_at", Moment),  # when the last `account.erased` was published (`persons.account_closure`)
 )
 
 Index(
@@ -57,6 +58,11 @@ Index(
     postgresql_where=or_(accounts.c.roles != text("'{}'"), accounts.c.disabled_at.is_not(None)),
 )
 Index("accounts_joined", accounts.c.joined_to, postgresql_where=accounts.c.joined_to.is_not(None))
+Index(
+    "accounts_to_erase",
+    accounts.c.closed_at,
+    postgresql_where=text("closed_at IS NOT NULL AND erased_at IS NULL AND joined_to IS NULL"),
+)
 Index("accounts_plain_email", accounts.c.subject, postgresql_where=accounts.c.email.is_not(None))
 
 clients = Table(

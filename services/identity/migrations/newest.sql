@@ -109,6 +109,7 @@ CREATE TABLE accounts (
     large_text boolean,
     paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
     staff_number text,
+    erased_at timestamp with time zone,
     CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3))),
     CONSTRAINT companies_cannot_sign_in CHECK (((NOT starts_with(subject, 'company:'::text)) OR ((password_hash IS NULL) AND (roles = '{}'::text[]))))
 );
@@ -370,6 +371,16 @@ CREATE TABLE initial_access_tokens (
     uses_left integer NOT NULL,
     expires_at timestamp with time zone NOT NULL,
     CONSTRAINT initial_access_tokens_uses_left_check CHECK ((uses_left >= 0))
+);
+
+CREATE TABLE invited_identifiers (
+    id uuid NOT NULL,
+    subject text NOT NULL,
+    kind text NOT NULL,
+    sealed bytea NOT NULL,
+    blind_index bytea NOT NULL,
+    key_id text NOT NULL,
+    expires_at timestamp with time zone NOT NULL
 );
 
 CREATE TABLE logout_notices (
@@ -709,7 +720,8 @@ CREATE TABLE security_notices (
     used_at timestamp with time zone,
     code_hash text,
     recovery text,
-    locale text
+    locale text,
+    sealed_code bytea
 );
 
 CREATE TABLE signing_keys (
@@ -810,7 +822,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0054');
+INSERT INTO alembic_version VALUES ('0055');
 
 INSERT INTO history VALUES (0);
 
@@ -921,6 +933,9 @@ ALTER TABLE ONLY inbox_parked
 
 ALTER TABLE ONLY initial_access_tokens
     ADD CONSTRAINT initial_access_tokens_pkey PRIMARY KEY (token_hash);
+
+ALTER TABLE ONLY invited_identifiers
+    ADD CONSTRAINT invited_identifiers_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY logout_notices
     ADD CONSTRAINT logout_notices_pkey PRIMARY KEY (id);
@@ -1070,6 +1085,8 @@ CREATE INDEX accounts_joined ON accounts USING btree (joined_to) WHERE (joined_t
 CREATE INDEX accounts_of_staff ON accounts USING btree (username) WHERE ((roles <> '{}'::text[]) OR (disabled_at IS NOT NULL));
 
 CREATE INDEX accounts_plain_email ON accounts USING btree (subject) WHERE (email IS NOT NULL);
+
+CREATE INDEX accounts_to_erase ON accounts USING btree (closed_at) WHERE ((closed_at IS NOT NULL) AND (erased_at IS NULL) AND (joined_to IS NULL));
 
 CREATE INDEX changes_at ON changes USING btree (at);
 
@@ -1260,6 +1277,9 @@ ALTER TABLE ONLY endpoints
 
 ALTER TABLE ONLY identifiers
     ADD CONSTRAINT identifiers_subject_fkey FOREIGN KEY (subject) REFERENCES accounts(subject);
+
+ALTER TABLE ONLY invited_identifiers
+    ADD CONSTRAINT invited_identifiers_subject_fkey FOREIGN KEY (subject) REFERENCES accounts(subject);
 
 ALTER TABLE ONLY logout_notices
     ADD CONSTRAINT logout_notices_client_id_fkey FOREIGN KEY (client_id) REFERENCES clients(id);

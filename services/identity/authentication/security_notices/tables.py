@@ -17,6 +17,7 @@ security_notices = Table(
     Column("expires_at", Moment, nullable=False, index=True),
     Column("used_at", Moment),
     Column("code_hash", Text, unique=True),
+    Column("sealed_code", LargeBinary),  # only after a key rotation, when the code can no longer be calculated
     Column("recovery", Text),  # the recovery to which the link belongs
     Column("locale", Text),  # null means the account's language
 )

@@ -4,6 +4,7 @@ person's identity was checked. The column `sealed` has the encrypted value."""
 from __future__ import annotations
 
 from sqlalchemy import BigInteger, Column, ForeignKey, Identity, Index, LargeBinary, SmallInteger, Table, Text
+from sqlalchemy.dialects.postgresql import UUID
 
 from services.identity.core.tables import Moment, metadata
 
@@ -28,6 +29,18 @@ Index(
     identifiers.c.blind_index,
     unique=True,
     postgresql_where=identifiers.c.confirmed_at.is_not(None),
+)
+
+invited_identifiers = Table(
+    "invited_identifiers",
+    metadata,
+    Column("id", UUID(as_uuid=False), primary_key=True),
+    Column("subject", Text, ForeignKey("accounts.subject"), nullable=False),  # the person or company that invites
+    Column("kind", Text, nullable=False),
+    Column("sealed", LargeBinary, nullable=False),
+    Column("blind_index", LargeBinary, nullable=False),
+    Column("key_id", Text, nullable=False),
+    Column("expires_at", Moment, nullable=False),
 )
 
 # who has raised the level of an account, when and how. Rows of this table never change
