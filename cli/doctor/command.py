@@ -37,6 +37,7 @@ from cli.doctor import (
     manual_repairs,
     places_file,
     root_causes,
+    unchosen_audiences,
     unprovided_documents,
     verified_identity,
     wrongly_issued_results,
@@ -100,6 +101,7 @@ def _find() -> list[Finding]:
     of_cases["identity"] = verified_identity.find
     of_cases["formulas"] = doubtful_formulas.find
     of_cases["materials"] = unprovided_documents.find
+    of_cases["audiences"] = unchosen_audiences.find
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *locks, *_about_alerts(), *_about_processes(statuses)]

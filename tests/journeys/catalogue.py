@@ -172,7 +172,7 @@ class Bundle(Service):
         sign = _sign_permit(f"{code}-sign", 1)
         drain = _permit(f"{code}-drain", "排水许可", edition, {"outlet": "排水口位置"})
         parts = [{"item": sign["code"]}, {"item": drain["code"], "needs": [sign["code"]]}]
-        _publish_sources(city, sign, drain, _source(code, "开店一件事", audience="any", parts=parts))
+        _publish_sources(city, sign, drain, _source(code, "开店一件事", parts=parts))
 
     def own_answers(self, company: Company) -> dict[str, Any]:
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}

@@ -38,9 +38,6 @@ _GONE = "leaves closed"
 
 # fmt: off
 KNOWN_FAILURES: tuple[KnownFailure, ...] = (
-    # Issue 87. Companies cannot file the template yet, so its other rows wait behind the first one.
-    KnownFailure("parties", "next-step.file", f"{_COMPANY}, template",
-                 "A company may not file the template for companies."),
     KnownFailure("parties", "identity.api", f"{_COMPANY}, imported",
                  "The API has the company's credit code only if the form asks for it."),
     KnownFailure("parties", "identity.result", f"{_COMPANY}, imported",

@@ -69,7 +69,11 @@ def _about(e: Editing) -> Iterator[Field]:
 
 def _who(e: Editing) -> Iterator[Field]:
     audiences = options(e, "audience.", "individual organisation any")
-    yield field(e, "audience", "select", options=audiences, default="individual")
+    if "parts" in e.source:
+        audiences = {"": e.t("item-option.audience-of-parts")} | audiences
+    elif "audience" not in e.source:
+        audiences = {"": e.t("item-option.audience-unchosen")} | audiences
+    yield field(e, "audience", "select", options=audiences)
     demands = {"": e.t("verified-identity.city")} | options(e, "verified-identity.", "required optional")
     yield field(e, "verified_identity", "select", options=demands)
     yield field(e, "assurance", "select", options={n: e.t.word("assurance", n) for n in (1, 2, 3)}, default=1)

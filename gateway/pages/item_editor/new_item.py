@@ -8,6 +8,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.problems import describe_error
+from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
@@ -26,14 +27,27 @@ async def show_new_item(page: ThisPage, copy: SearchText = "", template: SearchT
 async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
     posted = await page.form()
     typed = {name: text_in(posted, name) for name in ("name", "region", "template")}
+    if "audience" in posted:
+        typed["audience"] = text_in(posted, "audience")
     try:
-        code = await page.call(cases.begin_item_draft, typed["name"], typed["region"], typed["template"], copy)
+        code = await _begin(page, typed, copy)
     except InvalidInput as invalid:
         error = invalid.faults[0]
         is_full = error["rule"] == "maxDrafts"
         message = page.word("item-refused", error["rule"]) if is_full else describe_error(error, page.translate)
+        if error["pointer"] == "/audience":
+            message = page.translate("new-item.audience-missing")
         return await _show(page, copy, typed, {error["pointer"].lstrip("/"): message})
     return RedirectResponse(f"/department/items/{code}/{'parts' if typed['template'] == BUNDLE else 'service'}", 303)
+
+
+async def _begin(page: Page, typed: Mapping[str, str], copy: str) -> str:
+    arguments = (typed["name"], typed["region"], typed["template"], copy)
+    try:
+        return await page.call(cases.begin_item_draft, *arguments, typed.get("audience"))
+    except UnknownMethod:
+        # Version skew with 0.5: its `cases` takes no audience. The next page shows that none is chosen.
+        return await page.call(cases.begin_item_draft, *arguments)
 
 
 async def _show(page: Page, copy: str, typed: Mapping[str, str], errors: Mapping[str, str]) -> Response:

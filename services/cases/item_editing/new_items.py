@@ -22,6 +22,7 @@ from services.cases.rules.validation import field_error, require_text
 MAX_NEW_DRAFTS: Final = 500
 """How many items a department may have begun and not yet published."""
 _MAX_NAME: Final = 200
+_AUDIENCES: Final = ("individual", "organisation", "any")
 _NOT_COPIED: Final = ("version", "online", "generated", "official_code", "service", "main_item", "level", "lifted")
 
 
@@ -34,18 +35,25 @@ def get_choices(tx: Transaction, copy_of: str = "") -> NewItemChoices:
     }
 
 
-def begin_draft(tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "") -> str:
-    """Return the new item's code. Without a `name`, a template keeps its own."""
+def begin_draft(
+    tx: Transaction, name: str, region: str, template: str = "", copy_of: str = "", audience: str | None = None
+) -> str:
+    """Return the new item's code. Without a `name` or an `audience`, a template keeps its own. An item that begins
+    from nothing needs both, unless the caller has not asked for the audience (None)."""
     access.require_editor(tx.actor)
     title = require_text(name, "/name", _MAX_NAME)
     if not title and template in ("", BUNDLE):
         raise InvalidInput([field_error("/name", "required", True)])
     if region not in (regions := _regions(tx)):
         raise InvalidInput([field_error("/region", "enum", regions)])
+    if audience == "" and not (template or copy_of):
+        raise InvalidInput([field_error("/audience", "required", True)])
+    if audience and audience not in _AUDIENCES:
+        raise InvalidInput([field_error("/audience", "enum", list(_AUDIENCES))])
     department, code = str(tx.actor.department), new_code("s")
     if sum(not each.base_versions for each in store.list_drafts(tx.session, department)) >= MAX_NEW_DRAFTS:
         raise InvalidInput([field_error("/name", "maxDrafts", MAX_NEW_DRAFTS)])
-    given = {"code": code, "name": title, "department": department, "region": region}
+    given = {"code": code, "name": title, "department": department, "region": region, "audience": audience}
     own: Source = given | {"department_name": tx.catalogue.department_name(department)}
     own = {key: value for key, value in own.items() if value}
     original = _template(tx, template, own) if template else _copy(tx, copy_of, own) if copy_of else {}

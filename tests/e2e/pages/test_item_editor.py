@@ -36,6 +36,7 @@ def editor(browser, base):
         open_signed_in(page, "/department/items/new", "editor")
         editor = Editor(page)
         editor.type(editor.field("item-field.name"), "食品经营许可")
+        page.get_by_label(t("item-field.audience")).select_option("individual")
         editor.follow(page.get_by_role("button", name=t("new-item.begin")))
         yield editor
 

@@ -1,5 +1,6 @@
 """What the previous release cannot handle is published only after `onehall upgrade finish`."""
 
+import json
 import uuid
 from datetime import UTC, datetime, timedelta
 
@@ -8,9 +9,10 @@ from sqlalchemy import text
 
 from cli.common import process_status, unfinished_upgrade
 from cli.common.process_status import ProcessStatus
-from cli.doctor import doubtful_formulas
+from cli.doctor import doubtful_formulas, unchosen_audiences
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import backward_compatibility, publishing, yaml_loader
+from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.catalogue.validation import formula_checks
 from services.cases.core.partners import store as partners
@@ -153,3 +155,25 @@ def test_a_released_formula_that_mixes_units_is_named_and_gets_no_new_version(on
     assert (status, "convert_units" in errors) == (2, True)
     assert onehall("catalogue", "publish", write_source(tmp_path, asks + "   convert_units: true", "mixed"))[0] == 0
     assert doubtful_formulas.find() == []
+
+
+def test_doctor_names_what_refuses_companies_only_by_default(onehall, monkeypatch, tmp_path):
+    def publish(code, keys):
+        status, _, errors = onehall("catalogue", "publish", write_source(tmp_path, keys, code))
+        assert status == 0, errors
+
+    publish("unchosen", "documents: {licence: 营业执照}")
+    publish("chosen", "documents: {licence: 营业执照}\naudience: individual")
+    publish("sign", "audience: any")
+    publish("drain", "audience: any")
+    publish("plain", "")
+    bundle = {"name": "一件事", "summary": "一起办。", "department": "civil-affairs", "region": "511602"}
+    bundle |= {"code": "both", "parts": [{"item": "sign"}, {"item": "drain"}]}
+    path = tmp_path / "both.yaml"
+    path.write_text(json.dumps(bundle))
+    with monkeypatch.context() as previous_release:
+        previous_release.setattr(joint_proposal, "_derive_audience", lambda *_: "individual")
+        assert onehall("catalogue", "publish", path)[0] == 0
+    assert [finding.values["items"] for finding in unchosen_audiences.find()] == ["both, unchosen"]
+    assert onehall("catalogue", "publish", path)[0] == 0
+    assert [finding.values["items"] for finding in unchosen_audiences.find()] == ["unchosen"]

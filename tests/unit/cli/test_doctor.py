@@ -361,6 +361,7 @@ def problems_with(monkeypatch, parts):
         "database_locks.find",
         "doubtful_formulas.find",
         "unprovided_documents.find",
+        "unchosen_audiences.find",
         "expiries.find",
         "manual_repairs.find",
         "wrongly_issued_results.find",

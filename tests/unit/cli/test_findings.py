@@ -28,6 +28,7 @@ FOUND_BY = (
     "doctor/places_file",
     "doctor/doubtful_formulas",
     "doctor/unprovided_documents",
+    "doctor/unchosen_audiences",
     "doctor/manual_repairs",
     "doctor/initial_setup",
     "doctor/verified_identity",

@@ -5,6 +5,7 @@ summary:
 keywords: [开公司, 注册公司, 公司注册, 公司变更]
 themes: [business, companies]
 kind: licence
+audience: any
 promised_days: 2
 statutory_days: 3
 fee: 0
@@ -19,7 +20,7 @@ asks:
         found: {zh-Hans: 设立新公司, en: Found a new company}
         change: {zh-Hans: 变更登记, en: Change a registration}
     company: {title: {zh-Hans: 公司名称, en: Name of the company}, example: 示例食品有限公司}
-    credit_code: {title: {zh-Hans: 统一社会信用代码, en: Unified social credit code}, kind: credit-code, if: {situation: change}}
+    credit_code: {title: {zh-Hans: 统一社会信用代码, en: Unified social credit code}, kind: credit-code, known: credit-code, if: {situation: change}}
     representative: {title: {zh-Hans: 法定代表人, en: Legal representative}, example: 王建国}
     county: {title: {zh-Hans: 住所所在区县, en: District or county of its address}, list: regions}
     street: {title: {zh-Hans: 街道和门牌号, en: Street and number}, example: 幸福路5号}

@@ -5,6 +5,7 @@ summary:
 keywords: [占道施工, 占道许可, 搭围挡]
 themes: [transport]
 kind: licence
+audience: any
 promised_days: 5
 statutory_days: 20
 guide: {fee: {zh-Hans: 占道费按面积和天数计算，金额写在许可决定书上。, en: The fee depends on the area and the number of days. The decision states it.}}

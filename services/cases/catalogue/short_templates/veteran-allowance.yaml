@@ -5,6 +5,7 @@ summary:
 keywords: [老兵补助, 退伍补助]
 themes: [benefits]
 kind: benefit
+audience: individual
 promised_days: 15
 statutory_days: 30
 fee: 0

@@ -15,6 +15,8 @@ def with_proposal(item: dict[str, Any], source: Mapping[str, Any]) -> dict[str, 
     ]
     if not proposed:
         return item | {"parts": parts}
+    if "audience" in proposed and "audience" not in source:
+        item = item | {"audience": proposed["audience"]}
     for part in parts:
         part.pop("documents", None)
         part |= {"documents": codes} if (codes := proposed.get("documents", {}).get(part["item"])) else {}

@@ -46,6 +46,8 @@ def complete(source: Source, items: Items, changed: Changed = ()) -> Source:
         written = compile_item(completed, code, online=True) if "asks" in own or "form" in own else {}
         before = source.get("proposed", {}).get(region, {})
         parts, proposed = _Proposal(written, own["parts"], items, before, changed).make()
+        if "audience" not in own and (audience := _derive_audience(parts, items)) != "individual":
+            proposed["audience"] = audience
         if "parts" in (overrides := source.get("regions", {}).get(region) or {}):
             completed["regions"] = completed["regions"] | {region: overrides | {"parts": parts}}
         else:
@@ -53,6 +55,14 @@ def complete(source: Source, items: Items, changed: Changed = ()) -> Source:
         if proposed:
             completed["proposed"] = completed.get("proposed", {}) | {region: proposed}
     return completed
+
+
+def _derive_audience(parts: list[dict[str, Any]], items: Items) -> str:
+    """A company may file a bundle if it may file each of its parts."""
+    audiences = {items.get(part["item"], {}).get("audience", "individual") for part in parts}
+    if not audiences or "individual" in audiences:
+        return "individual"
+    return "any" if "any" in audiences else "organisation"
 
 
 def errors_of_choices(source: Source, completed: Source) -> Iterator[ItemError]:

@@ -62,6 +62,7 @@ properties:
         layout: {$ref: "#/properties/layout"}
         example: {type: object}
         persons: {$ref: "#/properties/persons"}
+        audience: {$ref: "#/properties/audience"}
         documents: {type: object}
   rules: {type: array, maxItems: 50, items: {type: object}}
   asks:

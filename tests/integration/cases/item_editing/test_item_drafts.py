@@ -263,3 +263,20 @@ def test_a_downloaded_source_is_uploaded_and_a_wrong_file_changes_nothing(parks)
     assert (upload(source).status_code, parks.stored()) == (303, None)
     assert [upload(source + fee).status_code for fee in (b"fee: 20", b"fee: 30")] == [303, 409]
     assert parks.get()["source"] == parks.source | {"fee": 20}
+
+
+def test_a_new_service_needs_an_audience_unless_its_template_has_one(parks):
+    client = staff_client(parks.replica, parks.editor.department)
+
+    def begin(**typed):
+        return client.post("/department/items/new", data={"name": "占道", "region": "511602"} | typed, headers=HEADERS)
+
+    def audience_after(**typed):
+        return parks.call("get_item_draft", begin(**typed).headers["location"].split("/")[-2])["source"]["audience"]
+
+    for wrong in ("", "everybody"):
+        refused = begin(audience=wrong)
+        assert refused.status_code == 422
+        assert 'href="#audience"' in refused.text
+    assert audience_after(audience="organisation") == "organisation"
+    assert audience_after(audience="", template="road-occupation") == "any"

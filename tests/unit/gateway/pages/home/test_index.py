@@ -12,8 +12,8 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from services.cases.catalogue.themes import LIFE_EVENTS
-from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_gateway_client
-from tests.support.gateway.sessions import EMPTY, signed_in
+from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_gateway_client, make_token
+from tests.support.gateway.sessions import EMPTY, acting, acting_for, signed_in
 
 translate = CATALOGUES["en"]
 CARD = {"zh-Hans": "老年人优待证申领", "zh-Hant": "老年人優待證申領", "en": "Elderly concession card"}
@@ -57,6 +57,15 @@ def overview(**parts: Any) -> dict[str, Any]:
 
 def text_of(page: str) -> str:
     return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
+
+
+@pytest.mark.parametrize(("subject", "is_company"), [("company:1", True), ("sub-2", False)])
+def test_a_company_is_offered_services_for_businesses_and_no_life_events(subject: str, is_company: bool) -> None:
+    chosen = acting_for() | {"access_token": make_token(sub=subject, client_id="web", act={"sub": "sub-1"})}
+    _, gateway = acting({"identity.get_acting": chosen, "cases.get_guide": GUIDE, "cases.get_overview": overview()})
+    page = gateway.get("/").text
+    assert ("/items/birth" in page) is not is_company
+    assert ("/?audience=organisation" in page) is is_company
 
 
 def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None:
