@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import Any, NotRequired, TypedDict
 
 from onehall.contracts.errors import Fault
-from onehall.contracts.identity_verification import FiledBy
+from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 
 
@@ -74,6 +74,7 @@ class CaseDetail(CaseView):
     references: NotRequired[list[dict[str, str]]]
     repeats: NotRequired[list[dict[str, Any]]]
     filed_by: NotRequired[FiledBy]
+    parties: NotRequired[list[Party]]
     doubts: NotRequired[list[dict[str, str]]]
 
 
@@ -262,6 +263,7 @@ class StaffFields(TypedDict):
     repeats: list[dict[str, Any]]
     differs_from_account: list[str]
     filed_by: NotRequired[FiledBy]
+    parties: NotRequired[list[Party]]
     applicant_label: NotRequired[str | None]
     unanswered: list[str]
     decisions: list[str]

@@ -1,4 +1,4 @@
-"""Finds valid results that releases up to 0.4 should not have issued or restored. `onehall doctor` lists them, because
+"""Finds valid results that releases up to 0.5 should not have issued or restored. `onehall doctor` lists them, because
 only an officer may take something from a citizen."""
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from sqlalchemy import text
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
+from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.documents.results import backfill
 
 MAX_NAMED: Final = 10
@@ -38,6 +39,26 @@ _TO_REVIEW: Final = text(
     ORDER BY r.number, other.number LIMIT :most
     """  # noqa: S608
 )
+# the content is encrypted, but a valid result states what the form of its case has
+_COMPANY_UNNAMED: Final = text(
+    f"""
+    SELECT r.number AS cases, count(*) OVER () AS total
+    FROM results AS r JOIN cases AS c USING (number)
+    JOIN item_versions AS item ON item.code = r.item AND item.version = r.item_version
+    WHERE starts_with(r.holder, '{COMPANY_PREFIX}') AND r.company IS NULL AND r.decision = 'approved'
+        AND {_IN_FORCE.format("r")} AND ARRAY['name'] = ARRAY(
+            SELECT DISTINCT fact FROM jsonb_array_elements_text(item.content -> 'result' -> 'fields') AS field,
+                jsonb_extract_path_text(item.content, 'form', 'properties', field, 'x-known') AS fact
+            WHERE fact IN ('name', 'company-name') AND c.form ->> field <> ''
+        ) AND NOT EXISTS (
+            SELECT FROM case_notes AS note
+            WHERE note.number = r.number AND note.role = 'officer' AND note.at > greatest(r.issued_at, (
+                SELECT min(finished_at) FROM finished_releases WHERE starts_with(version, '0.6.')
+            ))
+        )
+    ORDER BY r.number LIMIT :most
+    """  # noqa: S608
+)
 _IS_READING: Final = text(
     "SELECT id FROM results WHERE number_hashes IS NULL AND decision = 'approved' ORDER BY id LIMIT 1"
 )
@@ -53,6 +74,7 @@ def find() -> list[Finding]:
         lists = {"certificates-restored-wrongly": session.execute(_RESTORED, {"most": MAX_NAMED}).all()}
         for reason, code in _CODES.items():
             lists[code] = session.execute(_TO_REVIEW, {"reason": reason, "most": MAX_NAMED}).all()
+        lists["company-unnamed"] = session.execute(_COMPANY_UNNAMED, {"most": MAX_NAMED}).all()
         is_reading = session.execute(_IS_READING).first() is not None
     found = [Finding(State.NOTE, "results-unread")] if is_reading else []
     for code, rows in lists.items():

@@ -9,6 +9,7 @@ from chassis.domain.case_responses import CasesOfPerson
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
 from onehall.contracts.actors import Actor
+from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput
 
 
@@ -40,9 +41,9 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
 
 
 async def find_of_company(rpc: Rpc, actor: Actor, text: str) -> CasesOfPerson:
-    """Find the cases of the companies with this credit code, or with this text in their name."""
+    """Find the cases that belong to, or state, a company with this credit code or with this text in its name."""
     companies = await rpc.by(actor).call(identity.find_companies, text)
-    return await rpc.by(actor).call(cases.list_cases_of, companies or _nobody())
+    return await rpc.by(actor).call(cases.list_cases_of, companies or _nobody(), credit_code(text))
 
 
 def _nobody() -> list[str]:

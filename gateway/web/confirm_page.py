@@ -21,6 +21,17 @@ _OF_EACH_PAGE: Final = (SURE, OPENER, AGAIN, SEEN_AT, SENT_TO, "acting")
 
 
 @dataclass(frozen=True, slots=True)
+class ReasonField:
+    """A text box in which somebody says why they confirm."""
+
+    name: str
+    label: str
+    hint: str
+    value: str = ""
+    error: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Confirmation:
     """The question whether somebody really wants to do something. `ends` are sentences about the consequences.
 
@@ -44,12 +55,13 @@ class Confirmation:
     reason: str = ""
     before: str = ""
     instead: tuple[str, str] | None = None
+    reason_field: ReasonField | None = None
 
 
-def render_confirmation(page: Page, question: Confirmation) -> Response:
+def render_confirmation(page: Page, question: Confirmation, status: int = 200) -> Response:
     is_posted = page.request.method == "POST"
     return page.render(
-        "shared/confirmations/confirm_page.html", question=question, posted=question.fields if is_posted else ()
+        "shared/confirmations/confirm_page.html", status, question=question, posted=question.fields if is_posted else ()
     )
 
 

@@ -13,3 +13,10 @@ NEGATIVE: Final = "negative"
 """Followed by the name of a granted amount that is computed to be less than 0."""
 REPEAT: Final = "repeat"
 """Followed by the number of another case with the same answers that count only once."""
+DEREGISTERED: Final = "deregistered"
+"""The company that applies, or that the applicant has stated, is deregistered."""
+STATED_COMPANY: Final = "stated-company"
+"""The applicant is no member of the company that they have stated."""
+
+REASON: Final = "confirmed_reason"
+NEED_REASON: Final = frozenset((DEREGISTERED, STATED_COMPANY))

@@ -4,11 +4,13 @@ An identity is verified if a register, an external login, a clerk or a partner h
 factor has not: it raises the level of assurance (`acr`), but everybody can add one to an account with a false name.
 """
 
-from typing import Final, Literal, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 Status = Literal["verified", "unverified", "not-recorded"]
 Comparison = Literal["same", "differs", "not-compared"]
 Route = Literal["self", "agent", "counter", "written-authority", "partner"]
+PartyRole = Literal["applicant", "agent", "stated-company"]
+CompanyState = Literal["registered", "deregistered", "unknown"]
 Requirement = Literal["required", "optional"]
 REQUIREMENTS: Final[tuple[Requirement, ...]] = ("required", "optional")
 
@@ -42,3 +44,16 @@ class FiledBy(Filer):
     """`comparisons` has an outcome for each answer that is about the applicant."""
 
     comparisons: dict[str, Comparison]
+
+
+class Party(TypedDict):
+    """A person has their name at the filing, and a company its current one. `is_member` says whether the applicant
+    belongs to a stated company now. None is unknown."""
+
+    role: PartyRole
+    kind: Literal["person", "company"]
+    name: str | None
+    credit_code: NotRequired[str | None]
+    former_names: NotRequired[list[str]]
+    state: NotRequired[CompanyState]
+    is_member: NotRequired[bool | None]

@@ -493,6 +493,20 @@ class Repeat(TypedDict):
     valid_until: str | None
 
 
+class Party(TypedDict):
+    role: Literal["applicant", "agent", "stated-company"]
+    """`stated-company`: a person has typed its code. The case is still the person's"""
+    kind: Literal["person", "company"]
+    name: str | None
+    """a person's at the filing, a company's now. Null if it was not recorded"""
+    credit_code: NotRequired[str | None]
+    former_names: NotRequired[list[str] | None]
+    state: NotRequired[Literal["registered", "deregistered", "unknown"] | None]
+    """of a company. `unknown`: it is not confirmed here"""
+    is_member: NotRequired[bool | None]
+    """whether the applicant belongs to the stated company now. Null if that is unknown"""
+
+
 class IdentityVerification(TypedDict):
     method: str
     """who has confirmed it"""
@@ -638,6 +652,9 @@ class Case(TypedDict):
     repeats: NotRequired[list[Repeat] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the
     same answers, by whomever. Look at them before you decide"""
+    parties: NotRequired[list[Party] | None]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: the applicant, then
+    who has filed for them, and a company that the form states"""
     filed_by: NotRequired[FiledBy | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`"""
     doubts: NotRequired[list[Doubt] | None]
@@ -779,6 +796,8 @@ class CaseAction(TypedDict):
     confirmed: NotRequired[list[str] | None]
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
     `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved"""
+    confirmed_reason: NotRequired[str | None]
+    """needed to confirm `deregistered` or `stated-company`. It is saved as an internal note"""
     on_paper: NotRequired[bool | None]
     """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]

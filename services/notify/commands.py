@@ -27,6 +27,7 @@ from onehall.contracts.events import (
     CaseSubmitted,
     CaseSuspended,
     CodeIssued,
+    CompanyStated,
     DraftEvent,
     DraftItemWithdrawn,
     ItemReviewEnded,
@@ -147,6 +148,14 @@ def notify_of_item(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
     company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
+
+
+def notify_stated_company(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, CompanyStated):
+        raise TypeError(f"{envelope.type} is about no company")
+    notice = store.Notice(envelope.id, envelope.type, event.company, envelope.time, None, event.item)
+    company_fan_out.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
 def notify_of_ticket(session: Session, envelope: Envelope) -> None:

@@ -114,6 +114,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_item(session, envelope)
 
+    @on_event(topics.COMPANY_STATED)
+    def on_company_stated(self, session: Session, envelope: Envelope) -> None:
+        commands.notify_stated_company(session, envelope)
+
     @on_event(*topics.OF_DRAFTS)
     def on_draft_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_draft(session, envelope)

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.cases.filer_schemas import FiledBy
+from gateway.api.cases.filer_schemas import FiledBy, Party
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
@@ -103,7 +103,7 @@ class Appointment(Body):
 
 _DETAILS = {
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper", "confirmed"),
+    *("appointment", "on_paper", "confirmed", "confirmed_reason"),
 }
 
 
@@ -183,6 +183,10 @@ class CaseAction(Body):
         description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
         " `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved",
         examples=[["unverified"]],
+    )
+    confirmed_reason: Note | None = Field(
+        default=None,
+        description="needed to confirm `deregistered` or `stated-company`. It is saved as an internal note",
     )
     on_paper: bool | None = Field(
         default=None,
@@ -356,6 +360,11 @@ class Case(BaseModel):
         default=None,
         description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases"
         " with the same answers, by whomever. Look at them before you decide",
+    )
+    parties: list[Party] | None = Field(
+        default=None,
+        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: the"
+        " applicant, then who has filed for them, and a company that the form states",
     )
     filed_by: FiledBy | None = Field(
         default=None,

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from onehall.contracts.identity_verification import Comparison, Route, Status
+from onehall.contracts.identity_verification import CompanyState, Comparison, PartyRole, Route, Status
 
 
 class IdentityVerification(BaseModel):
@@ -27,4 +28,16 @@ class FiledBy(BaseModel):
     agent: FilingPerson | None = Field(description="the guardian, agent or company's member who has filed it")
     comparisons: dict[str, Comparison] = Field(
         description="the answers about the applicant, by field, compared with what the account has confirmed"
+    )
+
+
+class Party(BaseModel):
+    role: PartyRole = Field(description="`stated-company`: a person has typed its code. The case is still the person's")
+    kind: Literal["person", "company"]
+    name: str | None = Field(description="a person's at the filing, a company's now. Null if it was not recorded")
+    credit_code: str | None = None
+    former_names: list[str] | None = None
+    state: CompanyState | None = Field(default=None, description="of a company. `unknown`: it is not confirmed here")
+    is_member: bool | None = Field(
+        default=None, description="whether the applicant belongs to the stated company now. Null if that is unknown"
     )

@@ -133,5 +133,8 @@ class Verification(_Result):
     # a type that is null alone stops the usual generators of clients
     end_reason: str | None = Field(description="always null: the reason is only shown to callers with a token")
     fields: list[StatedField] = Field(description="what everybody may know of the document, such as a licence's number")
-    holder: str | None = Field(description="the first character of the holder's name")
+    holder: str | None = Field(description="the first character of a person's name, or the whole name of a company")
+    company_name: str | None = Field(default=None, description="the company that holds it")
+    credit_code: str | None = Field(default=None, description="of that company")
+    is_held_by_person: bool = Field(default=False, description="the document names a company, but a person holds it")
     documents: list[MadeDocument] = Field(description="the digests of all PDFs that were made of it")

@@ -7,9 +7,21 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from gateway.web.confirm_page import Confirmation, fields_of, render_confirmation
-from gateway.web.page import Page
-from onehall.contracts.approval_warnings import NEGATIVE, NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from gateway.problems import describe_error
+from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
+from gateway.web.page import Page, text_in
+from onehall.contracts.approval_warnings import (
+    DEREGISTERED,
+    NEED_REASON,
+    NEGATIVE,
+    NOT_RECORDED,
+    POINTER,
+    REASON,
+    REPEAT,
+    STATED_COMPANY,
+    UNKNOWN_LIMIT,
+    UNVERIFIED,
+)
 from onehall.contracts.errors import InvalidInput
 
 _FIELD: Final = "_confirmed"
@@ -18,15 +30,27 @@ _TEXTS: Final = {
     NOT_RECORDED: "filed-by.confirm-not-recorded",
     UNKNOWN_LIMIT: "approval-warning.unknown-limit",
     NEGATIVE: "approval-warning.negative",
+    DEREGISTERED: "approval-warning.deregistered",
+    STATED_COMPANY: "approval-warning.stated-company",
     REPEAT: "approval-warning.repeat",
 }
 
 
-def read_confirmed(posted: FormData) -> dict[str, list[str]]:
-    return {"confirmed": [str(warning) for warning in posted.getlist(_FIELD)]}
+def read_confirmed(posted: FormData) -> dict[str, object]:
+    details: dict[str, object] = {"confirmed": _list_confirmed(posted)}
+    if reason := text_in(posted, REASON):
+        details[REASON] = reason
+    return details
 
 
-def list_warnings(error: InvalidInput) -> list[str]:
+def _list_confirmed(posted: FormData) -> list[str]:
+    return [str(warning) for warning in posted.getlist(_FIELD)]
+
+
+def list_warnings(error: InvalidInput, posted: FormData) -> list[str]:
+    """Return what is still to be confirmed. A confirmation without a valid reason is asked again."""
+    if any(fault["pointer"] == f"/{REASON}" for fault in error.faults):
+        return sorted(NEED_REASON.intersection(_list_confirmed(posted)))
     return [fault["value"] for fault in error.faults if (fault["pointer"], fault["rule"]) == (POINTER, "confirm")]
 
 
@@ -34,7 +58,7 @@ def is_unsupported(error: InvalidInput) -> bool:
     return any((fault["pointer"], fault["rule"]) == (POINTER, "additionalProperties") for fault in error.faults)
 
 
-def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str]) -> Response:
+def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str], error: InvalidInput) -> Response:
     translate = page.translate
     sentences = []
     for warning in warnings:
@@ -43,6 +67,12 @@ def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str
     is_about_identity = warnings in ([UNVERIFIED], [NOT_RECORDED])
     if is_about_identity:
         sentences.append(translate("filed-by.confirm-kept"))
+    fields = fields_of(posted)
+    fields += [(_FIELD, warning) for warning in warnings if warning not in _list_confirmed(posted)]
+    reason = None
+    if NEED_REASON.intersection(warnings):
+        reason = _reason_field(page, posted, error)
+        fields = [(name, value) for name, value in fields if name != REASON]
     question = Confirmation(
         about=number,
         title=translate("filed-by.confirm-title" if is_about_identity else "approval-warning.title"),
@@ -50,6 +80,19 @@ def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str
         button=translate("filed-by.confirm-button"),
         keep=translate("filed-by.confirm-back"),
         action_url=f"{page.channel.base}/cases/{number}/actions",
-        fields=[*fields_of(posted), *((_FIELD, warning) for warning in warnings)],
+        fields=fields,
+        reason_field=reason,
     )
-    return render_confirmation(page, question)
+    return render_confirmation(page, question, 422 if reason and reason.error else 200)
+
+
+def _reason_field(page: Page, posted: FormData, error: InvalidInput) -> ReasonField:
+    translate = page.translate
+    fault = error.faults[0]
+    message = ""
+    if fault["rule"] == "required":
+        message = translate("approval-warning.reason-needed")
+    elif fault["pointer"] != POINTER:
+        message = describe_error(fault, translate)
+    label = translate("approval-warning.reason")
+    return ReasonField(REASON, label, translate("approval-warning.reason-hint"), text_in(posted, REASON), message)

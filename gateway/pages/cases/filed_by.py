@@ -6,6 +6,23 @@ import unicodedata
 
 from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
+from onehall.contracts.identity_verification import Party
+
+
+def find_company(file: CaseFile) -> Party | None:
+    """Return the company that applies, or that the applicant has stated."""
+    return next((party for party in file.get("parties", ()) if party["kind"] == "company"), None)
+
+
+def list_company_warnings(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+    """Return a tag and a sentence for each warning that an approval will have to confirm."""
+    company = find_company(file)
+    warnings = []
+    if company and company["state"] == "deregistered":
+        warnings.append((translate("parties.deregistered"), translate("approval-warning.deregistered")))
+    if company and company.get("is_member") is False:
+        warnings.append((translate("parties.no-member"), translate("approval-warning.stated-company")))
+    return warnings
 
 
 def group_comparisons(file: CaseFile, translate: Catalogue) -> dict[str, list[str]]:

@@ -102,6 +102,8 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     return {
         "history": file["history"],
         "filed_by": file.get("filed_by"),
+        "company": filed_by.find_company(file),
+        "company_warnings": filed_by.list_company_warnings(file, page.translate),
         "applicant_label": file.get("applicant_label"),
         "applicant_field": just_decided.APPLICANT_FIELD,
         "compared": filed_by.group_comparisons(file, page.translate),

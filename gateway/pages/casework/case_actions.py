@@ -177,8 +177,8 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
 
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
-    if warnings := approval_warnings.list_warnings(error):
-        return approval_warnings.ask_to_confirm(page, number, posted, warnings)
+    if warnings := approval_warnings.list_warnings(error, posted):
+        return approval_warnings.ask_to_confirm(page, number, posted, warnings, error)
     if certificate_conflict.is_needed(error):
         return await certificate_conflict.ask(page, number, posted, error)
     if approval_fields.has_field_errors(error.faults):

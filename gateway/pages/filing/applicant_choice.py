@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
 from urllib.parse import urlencode
 
 from starlette.responses import Response
 
 from gateway.web.page import Page
+from onehall.contracts.credit_codes import credit_code
 
 
 async def ask_for_whom(page: Page, code: str) -> Response | None:
@@ -24,3 +27,16 @@ async def ask_for_whom(page: Page, code: str) -> Response | None:
     return page.render(
         "filing/for_whom.html", item=item, companies=companies, target=page.path_and_query, myself=myself
     )
+
+
+def find_stated_membership(page: Page, item: Mapping[str, Any], answers: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Return the company whose code somebody has typed into their own application, if they could apply for it."""
+    if page.actor.is_for_another or item.get("audience", "individual") == "individual":
+        return None
+    questions = [name for name, field in item["form"]["properties"].items() if field.get("x-known") == "credit-code"]
+    codes = [credit_code(str(answers.get(name))) for name in questions]
+    for company in page.signed_in.memberships:
+        # Version skew with 0.5: its `identity` sends no code.
+        if company.get("credit_code", "") in codes and (not company["items"] or item["code"] in company["items"]):
+            return company
+    return None

@@ -44,7 +44,7 @@ from onehall.contracts.events.cases import (
     CorrectionRequested,
 )
 from onehall.contracts.events.city import CityAnnounced
-from onehall.contracts.events.companies import CompanyChanged, CompanyMembersChanged
+from onehall.contracts.events.companies import CompanyChanged, CompanyMembersChanged, CompanyStated
 from onehall.contracts.events.declarations import CaseDeclarationChecked, CaseDeclarationOverdue, CaseDeclared
 from onehall.contracts.events.drafts import DraftEvent, DraftExpired, DraftExpiring, DraftItemWithdrawn
 from onehall.contracts.events.evidence import (
@@ -281,6 +281,7 @@ EVENTS: tuple[type[Event], ...] = (
     StaffLeft,
     CompanyMembersChanged,
     CompanyChanged,
+    CompanyStated,
 )
 
 EVENT_OF: dict[tuple[str, str], type[Event]] = {(event.source, event.type): event for event in EVENTS}
@@ -365,6 +366,7 @@ __all__ = [
     "CodeIssued",
     "CompanyChanged",
     "CompanyMembersChanged",
+    "CompanyStated",
     "CorrectionRequested",
     "DataViewed",
     "DeliveryUndone",

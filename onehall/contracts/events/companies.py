@@ -56,3 +56,22 @@ class CompanyChanged(Event):
     @property
     def subject(self) -> str:
         return self.notice
+
+
+@dataclass(frozen=True, slots=True)
+class CompanyStated(Event):
+    """Somebody who is no member has stated the company's credit code in their own application for `item`. The case is
+    not the company's, so the event names neither it nor the person."""
+
+    type = "company.stated"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    company: str
+    item: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

@@ -2,42 +2,62 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from onehall.contracts.approval_warnings import NEGATIVE, NOT_RECORDED, POINTER, REPEAT, UNKNOWN_LIMIT, UNVERIFIED
+from onehall.contracts.approval_warnings import (
+    DEREGISTERED,
+    NEGATIVE,
+    NOT_RECORDED,
+    POINTER,
+    REASON,
+    REPEAT,
+    STATED_COMPANY,
+    UNKNOWN_LIMIT,
+    UNVERIFIED,
+)
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.domain import pays_out
 from services.cases.core.duplicate_claims.queries import list_repeats
+from services.cases.core.handling import notes
+from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.results.granted_fields import list_unknown_limits
+from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change
 
 
 def require_confirmed(
-    tx: Transaction, item: ServiceItem, change: Change, granted: Mapping[str, Any], confirmed: Sequence[str] | None
+    tx: Transaction, item: ServiceItem, change: Change, granted: Mapping[str, Any], sent: Details
 ) -> Change:
     """Return the approval with the confirmations that its history keeps. Raise `InvalidInput` with each warning that
     is not `confirmed`. API clients that send no list approve without any."""
+    confirmed = sent.confirmed
     if confirmed is None:
         return change
     identity = list(_identity_warnings(tx, change.case))
+    company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
     fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
     negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
-    warnings = [*identity, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
+    warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
     details = dict(change.details)
     if identity:
         details["unverified"] = "confirmed"
+    if company:
+        if sent.confirmed_reason is None:
+            raise InvalidInput([Fault(pointer=f"/{REASON}", rule="required", value=True)])
+        notes.save_note(tx, change.case.number, sent.confirmed_reason)
+        details["company"] = "confirmed"
     if limits:
         details["unknown_limit"] = "confirmed"
     return replace(change, details=details)
@@ -52,6 +72,16 @@ def _identity_warnings(tx: Transaction, case: Case) -> Iterator[str]:
     is_demanded = case.item in tx.catalogue and is_required(tx.catalogue, case.item, tx.verified_identity)
     if status == "not-recorded" and is_demanded:
         yield NOT_RECORDED
+
+
+def _company_warnings(tx: Transaction, case: Case) -> Iterator[str]:
+    company = parties.load_of_case(tx.session, case)
+    if company is None:
+        return
+    if company.is_deregistered:
+        yield DEREGISTERED
+    if case.stated_company and company.is_outsider(case.applicant):
+        yield STATED_COMPANY
 
 
 def _repeat_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterator[str]:

@@ -117,7 +117,7 @@ def act_on_case(
     if action == "request_correction":
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
     if action == "approve":
-        change = require_confirmed(tx, item, change, granted, parsed.confirmed)
+        change = require_confirmed(tx, item, change, granted, parsed)
     if action in ("accept", "accept_provisionally"):
         outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:

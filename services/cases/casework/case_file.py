@@ -44,7 +44,7 @@ from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
-from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by
+from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
@@ -87,13 +87,14 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     case, form, numbers, *_ = found
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
-    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form)}
+    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form, found.company)}
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, case, form):
         shown["doubts"] = doubts
     if _works_on(tx, case):
         shown["filed_by"] = get_filed_by(tx, found)
+        shown["parties"] = list_parties(tx, found, shown["filed_by"])
     shown |= assignable_officers.assignment_for_system(case, tx.actor)
     if numbers:
         shown["references"] = numbers
@@ -210,7 +211,7 @@ def file_of(
     file: CaseFile = {
         "case": {
             **case_view(case, tx.catalogue),
-            **named_view(tx, case, form),
+            **named_view(tx, case, form, found.company),
             "references": found.references,
             "due": promised,
         },
@@ -382,6 +383,7 @@ def _for_staff(
         "repeats": duplicate_claims.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
         "filed_by": (filed_by := get_filed_by(tx, found)),
+        "parties": list_parties(tx, found, filed_by),
         "applicant_label": get_applicant_label(tx, found, filed_by),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),

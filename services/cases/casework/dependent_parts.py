@@ -33,8 +33,17 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     # whoever decided the part does not know the applicant's language, so take it from a part that the applicant filed
     language = next((part.case.language for part in all_parts if part.case), None)
     agents = {agent for part in all_parts if part.case for agent in (part.case.agents or "").split()}
+    stated_code = next((part.case.stated_code for part in all_parts if part.case and part.case.stated_code), None)
     for part in parts:
-        case = begin_part(tx, joint, part, by=platform, language=language, agents=" ".join(sorted(agents)) or None)
+        case = begin_part(
+            tx,
+            joint,
+            part,
+            by=platform,
+            language=language,
+            agents=" ".join(sorted(agents)) or None,
+            stated_code=stated_code,
+        )
         joint_declarations.copy_to_part(tx, case, platform)
     return bool(parts)
 
@@ -49,6 +58,7 @@ def begin_part(
     unused_consents: Mapping[str, str] | None = None,
     language: str | None = None,
     agents: str | None = None,
+    stated_code: str | None = None,
     is_filed_with_it: bool = False,
 ) -> Case:
     """File one part of a joint case. Its item keeps the version that it had when the joint case was filed.
@@ -71,6 +81,7 @@ def begin_part(
         unused_consents=unused_consents or {},
         language=language,
         agents=agents,
+        stated_code=stated_code,
     )
     filed = file_case(tx, filing)
     assert filed is not None  # noqa: S101 - without a key nothing is filed twice

@@ -93,6 +93,15 @@ def of_answers(source: str, form: Mapping[str, Any], answers: Mapping[str, Any])
     return Known(source, {fact: answers[name] for name, fact in marks.items() if fact not in left and name in answers})
 
 
+def find_answer(form: Mapping[str, Any], answers: Mapping[str, Any], fact: str) -> str | None:
+    """Return the first text that answers a question about this fact."""
+    for name, field in form.get("properties", {}).items():
+        answer = answers.get(name)
+        if field.get(MARK) == fact and isinstance(answer, str) and answer:
+            return answer
+    return None
+
+
 def is_about(known: Known, account: Collection[Known]) -> bool:
     """Return whether these facts are about the person of the account.
 

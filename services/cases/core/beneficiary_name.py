@@ -18,6 +18,7 @@ from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import COMPANY_PREFIX, is_company
 from services.cases.core import handler_id_masking
 from services.cases.core.authorization_sql import Scope, in_scope
+from services.cases.core.parties.domain import Company
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -31,7 +32,9 @@ def named(case: str = "cases", owner: str = "") -> str:
     needs the parameter `named_by` (`Catalogue.named_by`). `owner` is the table with the applicant, if another."""
     answer = f"coalesce(CAST(:named_by AS jsonb) ->> {case}.item, CAST(:named_by AS jsonb) ->> '*')"
     is_members = f"starts_with({owner or case}.applicant, '{COMPANY_PREFIX}') AND {answer} = 'full_name'"
-    company = f"CASE WHEN {is_members} THEN nullif({case}.form ->> 'company_name', '') END"
+    current = f"(SELECT name FROM companies WHERE account = {owner or case}.applicant)"  # noqa: S608
+    # Version skew with 0.5: its companies have no copy until the upgrade is finished, here and in `named_view`.
+    company = f"CASE WHEN {is_members} THEN coalesce({current}, nullif({case}.form ->> 'company_name', '')) END"
     return f"left(coalesce({company}, {case}.form ->> {answer}), {MAX_NAME_LENGTH})"
 
 
@@ -81,12 +84,13 @@ class NamedForm(TypedDict):
     named: str | None
 
 
-def named_view(tx: Transaction, case: Case, form: dict[str, Any]) -> NamedForm:
+def named_view(tx: Transaction, case: Case, form: dict[str, Any], company: Company | None) -> NamedForm:
     """Return the form of a case, and whom it is about."""
     item = tx.item(case.item, case.item_version)
     field, form = item.named_by or "", handler_id_masking.mask(handler_id_masking.masked_fields(tx, item), form)
-    company = form.get("company_name") if field == "full_name" and is_company(case.applicant) else None
-    answer = company or form.get(field)
+    answer = form.get(field)
+    if field == "full_name" and is_company(case.applicant):
+        answer = company.name if company else form.get("company_name") or answer
     return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}
 
 

@@ -1,17 +1,20 @@
-"""The entrypoints for references, duplicate claims, and the staff who can have cases."""
+"""The entrypoints for references, duplicate claims, companies, and the staff who can have cases."""
 
 from __future__ import annotations
 
+from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import staff_posts
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due
 from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CompanyChanged
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.core.external_references.commands import add_reference
 from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.core.parties import company_copies, stated_company
 
 
 class CoreEntrypoints(DuplicateClaimEntrypoints):
@@ -25,3 +28,12 @@ class CoreEntrypoints(DuplicateClaimEntrypoints):
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
         staff_departure.release_cases(self.within(session), due.key)
+
+    @on_event("company.changed", at_once=True)
+    def on_company_changed(self, session: Session, envelope: Envelope) -> None:
+        assert isinstance(envelope.data, CompanyChanged)  # noqa: S101 - on_event hands out by type
+        company_copies.save_announced(session, envelope.data)
+
+    @on_due(feature_gates.FINISHED)
+    def on_upgrade_finished(self, session: Session, due: Due) -> None:
+        stated_company.backfill(self.within(session), due)

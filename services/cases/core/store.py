@@ -44,6 +44,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.parties.domain import Company
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN
 
@@ -144,7 +145,8 @@ _LOAD_TO_SHOW = Prepared(
     ), EXISTS (SELECT FROM case_notes WHERE number = :number),
         EXISTS (SELECT FROM attachments WHERE number = :number)
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
-        (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number))
+        (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
+        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant))
     FROM cases WHERE number = :number
     """,  # noqa: S608
 )
@@ -251,6 +253,8 @@ class Filing:
     unused_consents: Mapping[str, str] = field(default_factory=dict)
     language: str | None = None
     agents: str | None = None
+    stated_code: str | None = None
+    """The credit code that the bundle states, for a part whose own form has none."""
     is_identified: bool = False
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
@@ -286,6 +290,8 @@ class LoadedCase(NamedTuple):
     has_files: bool
     filer: bytes | None = None
     """The encrypted record of who has filed it."""
+    company: Company | None = None
+    """The company that applies, or that the applicant has stated."""
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -366,10 +372,20 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer = row
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
+    company = Company(**copy) if copy else None
     case = Case(*columns)
     return LoadedCase(
-        case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files, filer
+        case,
+        form,
+        references or [],
+        has_opinions,
+        has_declarations,
+        differing or (),
+        has_notes,
+        has_files,
+        filer,
+        company,
     )
 
 

@@ -10,6 +10,7 @@ from sqlalchemy import text
 from chassis.domain.case_responses import CaseRow, CasesOfPerson
 from chassis.domain.region_filter import in_area
 from chassis.util.pagination import MAX_LIMIT
+from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.regions import area_of
 from services.cases.casework import joint_case_file
@@ -34,6 +35,12 @@ _OF_PERSON: Final = text(
         SELECT theirs.number FROM unnest(CAST(:applicants AS text[])) AS person (account), LATERAL (
             SELECT number FROM cases WHERE applicant = account AND {_VISIBLE} ORDER BY number DESC LIMIT :limit
         ) AS theirs
+        UNION SELECT stating.number FROM (
+            SELECT credit_code FROM companies WHERE account = ANY (CAST(:applicants AS text[]))
+            UNION SELECT CAST(:code AS text)
+        ) AS company, LATERAL (
+            SELECT number FROM cases WHERE stated_code = credit_code AND {_VISIBLE} ORDER BY number DESC LIMIT :limit
+        ) AS stating
         UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_VISIBLE}
     )
     ORDER BY number DESC LIMIT :limit
@@ -47,7 +54,8 @@ def list_cases_of(
     """Return `{"items", "is_whole"}` with the newest cases, `MAX_LIMIT` at most.
 
     `applicant` is the person's account, or a list of them. With a `reference`, the result also has the cases that
-    somebody may mean by this number or code (`number_search`).
+    somebody may mean by this number or code (`number_search`). A company's account or credit code also finds the cases
+    that state it.
 
     Clerks see the cases of every department. Officers see cases of their own department and cases that were passed to
     it; at a region's hall, only those of that region. Raise `NotPermitted` for anybody who is not staff.
@@ -61,6 +69,7 @@ def list_cases_of(
     area = area_of(tx.actor) if department is not None else None
     numbers = find_cases(tx, keys, reference, department) if reference else []
     values: dict[str, Any] = {"applicants": applicants, "numbers": numbers, "department": department, "area": area}
+    values["code"] = credit_code(reference) if reference else None
     values["limit"] = MAX_LIMIT + 1
     rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values | conflict_values(tx.actor))]
     shown = rows[:MAX_LIMIT]

@@ -15,7 +15,13 @@ from jinja2 import TemplateSyntaxError, meta, nodes
 from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.domain import TicketFacts
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import APPOINTMENT_NEAR, ITEM_WITHDRAWN, OF_APPOINTMENTS, YOUR_TURN
+from services.notify.preferences.topics import (
+    APPOINTMENT_NEAR,
+    COMPANY_STATED,
+    ITEM_WITHDRAWN,
+    OF_APPOINTMENTS,
+    YOUR_TURN,
+)
 from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
@@ -67,7 +73,7 @@ def fields_of(event: str) -> tuple[str, ...]:
         return (*OF_A_DRAFT, "hall", "starts_at")
     if event == ITEM_WITHDRAWN:
         return (*OF_A_DRAFT, "successor")
-    if event.startswith(("draft.", "work.item-")) or event == APPLY_NOW:
+    if event.startswith(("draft.", "work.item-")) or event in (APPLY_NOW, COMPANY_STATED):
         return OF_A_DRAFT
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
     if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:

@@ -156,6 +156,8 @@ NEW_REPRESENTATIVE: Final = "company.representative-changed"
 OF_COMPANIES: Final = {COMPANY_INVITED: ACTION, NEW_REPRESENTATIVE: ACTION}
 """The names of the texts of `company.members-changed`."""
 
+COMPANY_STATED: Final = "company.stated"
+
 WELCOME: Final = "account.registered"
 
 TO_STAFF: Final = {
@@ -225,6 +227,7 @@ TOPIC_OF_EVENT: Final = (
     _TO_APPLICANTS
     | OF_TICKETS
     | OF_ITEMS
+    | {COMPANY_STATED: ACTION}
     | OF_DRAFTS
     | OF_RATINGS
     | OF_MESSAGES

@@ -890,6 +890,12 @@ events:
 
       If it was you: you already have an account. Sign in, or recover your account if you have forgotten your password. If it was not you, you do not need to do anything.
 
+  company.stated:
+    subject: "Somebody has named your company in an application: {{ item }}"
+    body: |
+      Somebody who is not a member has given your company's credit code in their own application for "{{ item }}".
+
+      The office knows that they are not a member. If they may not act for you, please tell a service hall the date of this message.
   company.invited:
     subject: "A company has invited you to act for it"
     body: |

@@ -117,7 +117,7 @@ def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expe
     filing = application_checks.prepare_filing(CATALOGUE, actor, Application("paperless", form))
     number = do(actor, submission.submit_case, filing)["number"]
     assert do(actor, list_named, [number]) == {number: expected}
-    assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form))["named"] == expected
+    assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form, None))["named"] == expected
 
 
 def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(do, handler):

@@ -12,7 +12,7 @@ from typing import Any, Final
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import is_company
 from onehall.contracts.identity_verification import Filer
-from services.cases.catalogue.applicant_facts import COMPANY_NAME, MARK, NAME
+from services.cases.catalogue.applicant_facts import COMPANY_NAME, NAME, find_answer
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
@@ -28,6 +28,7 @@ SOURCES: Final = Prepared(
     "applicant_label_sources",
     """
     SELECT cases.number, cases.joint, cases.applicant, cases.item, cases.item_version,
+        (SELECT name FROM companies WHERE account = cases.applicant) AS company,
         encode(filer.content, 'hex') AS filer, CASE WHEN filer.content IS NULL THEN cases.form END AS form
     FROM cases LEFT JOIN case_filers AS filer ON filer.number = coalesce(cases.joint, cases.number)
     WHERE cases.number = ANY (CAST(:labelled AS text[]))
@@ -61,19 +62,19 @@ def label_filer(filer: Filer) -> str | None:
 def label_answers(applicant: str, schema: Mapping[str, Any], answers: Mapping[str, Any]) -> str | None:
     """Return the label from the answer that the form marks as the applicant's name. This is for cases without a record
     of who has filed them, such as imported ones."""
-    fact = COMPANY_NAME if is_company(applicant) else NAME
-    for name, field in schema.get("properties", {}).items():
-        answer = answers.get(name)
-        if field.get(MARK) == fact and isinstance(answer, str) and answer:
-            return answer[:MAX_NAME_LENGTH] if fact == COMPANY_NAME else mask_given_name(answer)
-    return None
+    if is_company(applicant):
+        name = find_answer(schema, answers, COMPANY_NAME)
+        return name and name[:MAX_NAME_LENGTH]
+    return mask_given_name(find_answer(schema, answers, NAME) or "")
 
 
 def list_labels(tx: Transaction, rows: Iterable[Mapping[str, Any]]) -> dict[str, str | None]:
     """Map the numbers of cases to their labels. `rows` come from `SOURCES`. The caller checks the reader."""
     labels: dict[str, str | None] = {}
     for row in rows:
-        if row["filer"] is None:
+        if row["company"]:
+            labels[row["number"]] = row["company"]
+        elif row["filer"] is None:
             schema = tx.item(row["item"], row["item_version"]).description.get("form", {})
             labels[row["number"]] = label_answers(row["applicant"], schema, row["form"] or {})
         elif record := store.decrypt(tx, row["joint"] or row["number"], bytes.fromhex(row["filer"])):

@@ -8,6 +8,7 @@ from typing import Any
 from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.identity_verification import Person, Status
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.parties import company_copies
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
 from services.cases.documents.applicant_identity.account_comparison import find_matches
@@ -19,6 +20,7 @@ from services.cases.rules.workflow.case import Case
 def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     """Record who files a case or a joint case. Raise the errors of `require_verified`."""
     require_verified(tx, item.code, tx.account)
+    company_copies.save_applicant(tx)
     filer = describe_filer(tx.actor, tx.account, tx.now)
     if filer["route"] is not None:
         store.save(tx, number, {"filer": filer, "subject": tx.actor.hand, "matches": _matches(tx, item, answers)})
@@ -26,6 +28,7 @@ def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
 
 def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     """Compare corrected answers with the account, and record if somebody was verified since the filing."""
+    company_copies.save_applicant(tx)
     current = describe_filer(tx.actor, tx.account, tx.now)
     record = store.lock(tx, number) if current["route"] else None
     if record is None:

@@ -1,8 +1,10 @@
-"""Tells the departments of a case who has filed it, and which answers were compared with the account."""
+"""Tells the departments of a case who its parties are, and which answers were compared with the account."""
 
 from __future__ import annotations
 
-from onehall.contracts.identity_verification import Comparison, FiledBy, Filer
+from onehall.contracts.actors import is_company
+from onehall.contracts.identity_verification import Comparison, FiledBy, Filer, Party, PartyRole, Person
+from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, find_answer
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
@@ -29,6 +31,51 @@ def get_filed_by(tx: Transaction, found: LoadedCase) -> FiledBy:
 def get_applicant_label(tx: Transaction, found: LoadedCase, filer: Filer) -> str | None:
     """Return the label that the case has in the worklist."""
     case = found.case
+    if found.company and is_company(case.applicant):
+        return found.company.name
     if found.filer is not None:
         return label_filer(filer)
     return label_answers(case.applicant, tx.item(case.item, case.item_version).description.get("form", {}), found.form)
+
+
+def list_parties(tx: Transaction, found: LoadedCase, filer: Filer) -> list[Party]:
+    """Return the applicant, and then the others. The caller checks the reader: a person must not learn whether the
+    company that they have stated has an account."""
+    case = found.case
+    if is_company(case.applicant):
+        return [_describe_company(tx, found, "applicant"), _describe_person(filer["agent"], "agent")]
+    parties = [_describe_person(filer["person"], "applicant")]
+    if filer["route"] == "agent":
+        parties.append(_describe_person(filer["agent"], "agent"))
+    stated = _describe_company(tx, found, "stated-company")
+    if stated["credit_code"]:
+        stated["is_member"] = None
+        if found.company and found.company.is_announced:
+            stated["is_member"] = case.applicant in found.company.members
+        parties.append(stated)
+    return parties
+
+
+def _describe_person(person: Person | None, role: PartyRole) -> Party:
+    return {"role": role, "kind": "person", "name": person["name"] if person else None}
+
+
+def _describe_company(tx: Transaction, found: LoadedCase, role: PartyRole) -> Party:
+    if company := found.company:
+        return {
+            "role": role,
+            "kind": "company",
+            "name": company.name,
+            "credit_code": company.credit_code,
+            "former_names": list(company.former_names),
+            "state": company.state,
+        }
+    schema = tx.item(found.case.item, found.case.item_version).description.get("form", {})
+    return {
+        "role": role,
+        "kind": "company",
+        "name": find_answer(schema, found.form, COMPANY_NAME),
+        "credit_code": found.case.stated_code or find_answer(schema, found.form, CREDIT_CODE),
+        "former_names": [],
+        "state": "unknown",
+    }

@@ -1,5 +1,5 @@
 """Saves which answers of a form differ from what the applicant's account has confirmed. It saves only names of
-fields. A company that states another name or credit code is refused."""
+fields. A company that states another company's name or credit code is refused."""
 
 from __future__ import annotations
 
@@ -12,18 +12,20 @@ from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, 
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.core.joint_parts import store as joint_store
+from services.cases.core.parties import store as parties
 from services.cases.core.store import clear_identified
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_differing
 from services.cases.documents.applicant_identity.commands import update_filer
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.id_card_waiver import is_about_account
+from services.cases.rules.evidence_comparison import Method, is_same
 from services.cases.rules.workflow.case import Case
 
 
 def save_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     if found := _differing(tx, item, answers):
-        _require_own_company(item, found)
+        _require_own_company(tx, item, answers, found)
         store.save_differing(tx.session, number, item.code, found)
 
 
@@ -34,7 +36,7 @@ def save_joint_mismatches(tx: Transaction, number: str, item: ServiceItem, answe
     where the joint form asks about the mother.
     """
     found = _differing(tx, item, answers)
-    _require_own_company(item, found)
+    _require_own_company(tx, item, answers, found)
     for part in asked_of(item.parts, answers) if found else ():
         if fields := [field for field, source in part.fields.items() if source in found]:
             store.save_differing(tx.session, number, part.item, fields)
@@ -53,7 +55,7 @@ def update_mismatches(
     if joint is not None:
         asked = _asked_of_applicant(tx, joint, item.code)
         found = [field for field in found if field in asked]
-    _require_own_company(item, found)
+    _require_own_company(tx, item, answers, found)
     store.save_differing(tx.session, joint or number, item.code, found)
     update_filer(tx, joint or number, item, answers)
 
@@ -68,11 +70,25 @@ def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -
     return find_differing(item.description["form"], answers, tx.account or {}, to_simplified)
 
 
-def _require_own_company(item: ServiceItem, differing: Collection[str]) -> None:
-    """The result states these answers, and `/verify` shows the name as its holder's."""
-    fields = item.description["form"]["properties"]
-    if wrong := [name for name in differing if fields[name][MARK] in (COMPANY_NAME, CREDIT_CODE)]:
-        raise InvalidInput([Fault(pointer=f"/form/{name}", rule="ownCompany", value=True) for name in wrong])
+def _require_own_company(
+    tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], differing: Collection[str]
+) -> None:
+    """A former name is accepted, because drafts and filed forms keep it. The result has the current one."""
+    faults = []
+    for name in differing:
+        fact = item.description["form"]["properties"][name][MARK]
+        if fact == CREDIT_CODE or (fact == COMPANY_NAME and not _was_named(tx, answers[name])):
+            faults.append(Fault(pointer=f"/form/{name}", rule="ownCompany", value=True))
+    if faults:
+        raise InvalidInput(faults)
+
+
+def _was_named(tx: Transaction, answer: str) -> bool:
+    company = parties.load_company(tx.session, tx.actor.subject)
+    if company is None:
+        return False
+    # the copy may not have the new name yet
+    return any(is_same(answer, name, Method.NAME, to_simplified) for name in (company.name, *company.former_names))
 
 
 def _asked_of_applicant(tx: Transaction, joint: str, code: str) -> Collection[str]:

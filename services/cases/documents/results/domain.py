@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Any, Final
+from typing import Any, Final, TypedDict
 
 from chassis.domain.working_days import add_months
 from services.cases.catalogue.result_fields import VALID_UNTIL
@@ -50,15 +50,6 @@ class Content:
     reason: str | None = None
 
     @property
-    def rare_characters(self) -> str:
-        """Characters that some fonts lack: those with four bytes in GB 18030.
-
-        They are sorted and without duplicates, so they reveal no personal data.
-        """
-        all_text = "".join(map(str, self.fields.values())) + (self.reason or "")
-        return "".join(sorted({each for each in all_text if len(each.encode("gb18030", "replace")) == _FOUR_BYTES}))
-
-    @property
     def named(self) -> str | None:
         first = next(iter(self.fields.values()), None)
         return first if isinstance(first, str) else None
@@ -71,6 +62,11 @@ class Content:
 LOST: Final = Content(code="")
 """The content of a result that can no longer be decrypted. The result stays valid, but no document of it can be
 made."""
+
+
+class HoldingCompany(TypedDict):
+    name: str
+    credit_code: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +99,8 @@ class Result:
     result of releases up to 0.4 until the backfill has saved it."""
     file_sha256: str | None = None
     """The digest of the file that the office has issued with an approval."""
+    company: HoldingCompany | None = field(default=None, compare=False)
+    """The holder at the decision. It is None for a person, and in results of release 0.5."""
     region: str = ""
     """The region of the case, which says which office of the authority has issued the result. It is not stored here."""
 
@@ -122,6 +120,15 @@ class Result:
         """
         is_over = self.valid_until is not None and day > self.valid_until
         return EXPIRED if self.status == VALID and is_over else self.status
+
+
+def find_rare_characters(result: Result, content: Content) -> str:
+    """Return the characters that some fonts lack: those with four bytes in GB 18030.
+
+    They are sorted and without duplicates, so they reveal no personal data.
+    """
+    printed = "".join(map(str, [*content.fields.values(), *(result.company or {}).values(), content.reason]))
+    return "".join(sorted({letter for letter in printed if len(letter.encode("gb18030", "replace")) == _FOUR_BYTES}))
 
 
 def last_day(issued_on: date, months: int | None) -> date | None:

@@ -22,7 +22,14 @@ from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
-from services.cases.documents.results import certificate_replacement_rules, domain, numbering, official_seals, store
+from services.cases.documents.results import (
+    certificate_replacement_rules,
+    domain,
+    holder,
+    numbering,
+    official_seals,
+    store,
+)
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules import validation
@@ -84,6 +91,9 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         raise InvalidInput(
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
+    company = holder.load_company(tx, case.applicant)
+    if company:
+        answers = holder.restate(tx, item, answers, company)
     stated = domain.stated(declared, answers)
     serial, has_file = store.load_next(tx.session, case.number)
     result = Result(
@@ -104,6 +114,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         valid_until=domain.first_end(issued_on, declared, decision_input.granted) if is_granted else None,
         issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
         file_sha256=result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None,
+        company=company,
         region=case.region,
     )
     if is_granted:
@@ -117,7 +128,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
             and declared.get("valid_months")
             and VALID_UNTIL not in decision_input.granted
         ):
-            begins = _renewed_until(tx, case, result, content, declared) or issued_on
+            begins = _renewed_until(tx, case, result, content, item) or issued_on
             result = replace(result, valid_until=domain.last_day(begins, declared["valid_months"]))
         store.insert(tx.session, tx.ciphers.results, result, content)
     if is_granted:
@@ -139,14 +150,14 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
     official_seals.plan(tx, result)
 
 
-def _renewed_until(
-    tx: Transaction, case: Case, result: Result, content: Content, declared: Mapping[str, Any]
-) -> date | None:
+def _renewed_until(tx: Transaction, case: Case, result: Result, content: Content, item: ServiceItem) -> date | None:
     """Return the last day of the certificate that this one renews, for an item whose certificates replace no others.
 
     The older certificate must expire soon. It must also state the same answers, unless the application was begun as its
     renewal.
     """
+    declared = item.description["result"]
+    own = domain.stated(declared, holder.to_compare(item, result.holder, content.fields))
     ends = []
     for each in store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper):
         older = each.result
@@ -155,8 +166,8 @@ def _renewed_until(
         rules = tx.item(older.item, older.item_version).description.get("result", {})
         if not renewal.is_renewable(older.valid_until, rules, result.issued_on):
             continue
-        answers = domain.stated(declared, each.content.fields)
-        is_same = bool(answers) and answers == domain.stated(declared, content.fields)
+        answers = domain.stated(declared, holder.to_compare(item, result.holder, each.content.fields))
+        is_same = bool(answers) and answers == own
         if is_same or cases.is_filed_with(tx.session, case.number, renewal.first_drafts(older.id)):
             ends.append(older.valid_until)
     return max(ends, default=None)
@@ -170,7 +181,7 @@ def _insert_as_successor(
     declared: dict[str, Any] = item.description["result"]
     store.lock_certificates(tx.session, result.holder, result.paper)
     held = store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper)
-    same = [each for each in held if domain.is_renewed(each.content.fields, content.fields, declared["replaces_by"])]
+    same = [each for each in held if holder.is_replaced(item, result.holder, each.content.fields, content.fields)]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     order = (since, result.number, result.serial)
     later = certificate_replacement_rules.newer_than(same, order, result.issued_on)

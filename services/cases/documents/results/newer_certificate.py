@@ -10,7 +10,7 @@ from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view
-from services.cases.documents.results import certificate_replacement_rules, domain, store
+from services.cases.documents.results import certificate_replacement_rules, domain, holder, store
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles, states
 
@@ -26,20 +26,21 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     if found is None or states.OFFICER not in roles.roles_of(tx.actor, found[0]):
         return None
     case, form = found
-    item = tx.item(case.item, case.item_version).description
-    declared = item.get("result", {})
+    item = tx.item(case.item, case.item_version)
+    declared = item.description.get("result", {})
     if not declared.get("replaces_by"):
         return None
-    own_fields = domain.stated(declared, form)
+    own_fields = domain.stated(declared, holder.to_compare(item, case.applicant, form))
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
-    same = [each for each in held if domain.is_renewed(each.content.fields, own_fields, declared["replaces_by"])]
+    same = [each for each in held if holder.is_replaced(item, case.applicant, each.content.fields, own_fields)]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     later = certificate_replacement_rules.newer_than(same, (since, case.number, 0), filing_day(tx.now))
     other = cases.load_case(tx.session, later.result.number) if later else None
     if later is None or other is None or not roles.roles_of(tx.actor, other):
         return None
     access_log.log_access(tx, other, access.RESULT)
-    newer_fields, properties = later.content.fields, item["form"]["properties"]
+    newer_fields = holder.to_compare(item, case.applicant, later.content.fields)
+    properties = item.description["form"]["properties"]
     return {
         "number": other.number,
         "submitted_at": time_view(other.submitted_at),

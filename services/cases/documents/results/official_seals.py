@@ -172,7 +172,7 @@ def _printed(tx: Transaction, result: Result, content: Content) -> dict[str, Any
     return printed_view(result, content, item, issuer_in(tx, result, item)) | {
         "photo": to_check_view(photo, None) if photo else None,
         "paper": result.paper,
-        "holder": content.named,
+        "holder": result.company["name"] if result.company else content.named,
     }
 
 

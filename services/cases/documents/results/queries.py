@@ -23,7 +23,7 @@ from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.second_officer.domain import REOPEN, REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, official_seals, store
+from services.cases.documents.results import domain, holder, official_seals, store
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.photos import shown_photo
@@ -113,7 +113,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
     access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     return _view(tx, result, content, filing_day(tx.now)) | {
-        "rare_characters": content.rare_characters,
+        "rare_characters": domain.find_rare_characters(result, content),
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,
         "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
@@ -199,4 +199,5 @@ def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | 
     result, content = found
     item = tx.item(result.item, result.item_version)
     documents = store.list_documents(tx.session, result.id, MAX_SHOWN)
-    return verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)
+    view = verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)
+    return {**view, **holder.describe_publicly(tx, result, content, item)}

@@ -199,8 +199,9 @@ def insert(
     encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
+    company = {"company": json.dumps(result.company) if result.company else None}
     stored = {"code_hash": hash_code(content.code), "content": encrypted}
-    session.execute(_INSERT, asdict(result) | issuer | stored | position)
+    session.execute(_INSERT, asdict(result) | issuer | company | stored | position)
 
 
 def revoke(session: Session, number: str, reason: str, now: datetime) -> str | None:

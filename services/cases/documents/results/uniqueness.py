@@ -13,7 +13,7 @@ from sqlalchemy import text
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, number_blind_index
+from services.cases.documents.results import domain, holder, number_blind_index
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.granted_fields import restrictions
 from services.cases.documents.results.number_blind_index import key_of
@@ -89,8 +89,9 @@ def _is_continued(tx: Transaction, *both: tuple[Result, Mapping[str, Any]]) -> b
     (older, before), (newer, after) = sorted(both, key=lambda each: (each[0].issued_at, each[0].id))
     if (older.holder, older.paper) != (newer.holder, newer.paper):
         return False
-    declared = tx.item(newer.item, newer.item_version).description.get("result", {})
-    if domain.is_renewed(before, after, declared.get("replaces_by", ())):
+    item = tx.item(newer.item, newer.item_version)
+    declared = item.description.get("result", {})
+    if holder.is_replaced(item, newer.holder, before, after):
         return True
     return older.valid_until is not None and renewal.is_renewable(older.valid_until, declared, newer.issued_on)
 

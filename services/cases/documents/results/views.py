@@ -7,7 +7,6 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
 
-from onehall.contracts.actors import is_company
 from onehall.contracts.questions import decimals
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -16,12 +15,14 @@ from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.views import time_view
-from services.cases.documents.results import domain, identity_document_labels, money_format
+from services.cases.documents.results import domain, holder, identity_document_labels, money_format
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules.workflow.case import Case
 
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
 _GRANT: Final = {"zh-Hans": "准予办理决定书", "zh-Hant": "准予辦理決定書", "en": "Decision: granted"}
+_COMPANY_NAME: Final = {"zh-Hans": "企业名称", "zh-Hant": "企業名稱", "en": "Name of the company"}
+_CREDIT_CODE: Final = {"zh-Hans": "统一社会信用代码", "zh-Hant": "統一社會信用代碼", "en": "Unified social credit code"}
 
 
 def result_view(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
@@ -29,7 +30,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
     granted = granted_in(item.description)
     renewable = domain.renewable_from(result, item.description.get("result", {}))
     return _public(result, item, day, issuer) | {
-        "fields": _fields(content, item),
+        "fields": _with_holder(result, content, item),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
         "renewable_from": renewable.isoformat() if renewable else None,
         "may_renew": renewable is not None and day >= renewable,
@@ -39,7 +40,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
         "item": result.item,
         "item_version": result.item_version,
         "paper": result.paper,
-        "named": content.named,
+        "named": _named(result, content, item),
         "code": content.code,
         "reason": _reason(result, content),
         **_company_view(result, content, item),
@@ -60,7 +61,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "reason": _reason(result, content),
         "legal_basis": item.description.get("legal_basis", {}),
         "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
-        "fields": _fields(content, item),
+        "fields": _with_holder(result, content, item),
     }
 
 
@@ -70,13 +71,38 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
         "form": result.form,
         "name": _name(result, item),
         "item_name": item.name,
-        "fields": _fields(content, item)[:1],
+        "fields": _with_holder(result, content, item)[:1],
     }
 
 
 def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return what the office has granted, in the form of `_fields`."""
     return [each for each in _fields(content, item) if each["name"] in granted_in(item.description)]
+
+
+def _named(result: Result, content: Content, item: ServiceItem) -> str | None:
+    """A company may have a licence for each shop, and tells them apart by the item's own name field."""
+    if result.company is None:
+        return content.named
+    return str(content.fields.get(item.named_by or "") or result.company["name"])
+
+
+def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+    """Return `_fields`. A company's result begins with its name and code, whether or not the form asks for them."""
+    fields = _fields(content, item)
+    if result.company is None:
+        return fields
+    first = []
+    for fact, name, title, value in (
+        (applicant_facts.COMPANY_NAME, "holder_name", _COMPANY_NAME, result.company["name"]),
+        (applicant_facts.CREDIT_CODE, "holder_code", _CREDIT_CODE, result.company["credit_code"]),
+    ):
+        questions = holder.list_marked(item, [fact])
+        stated = [field for field in fields if field["name"] in questions]
+        first += stated or [{"name": name, "title": title, "value": value, "format": None, "labels": {}}]
+    # what was issued during the upgrade from 0.5 has the company's name in place of the member's, too
+    personal = holder.list_marked(item, holder.OF_MEMBER)
+    return first + [field for field in fields if field not in first and field["name"] not in personal]
 
 
 def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
@@ -120,7 +146,7 @@ def _reason(result: Result, content: Content) -> str | None:
 def verified_view(
     result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer, documents: Iterable[Any]
 ) -> dict[str, Any]:
-    """Return the result for anybody with the code, without the full name and the reason, and only with fields that are
+    """Return the result for anybody with the code, without the holder and the reason, and only with fields that are
     public.
 
     A revocation reason such as "false statement" would harm the holder with everybody who has ever seen the
@@ -128,11 +154,9 @@ def verified_view(
     """
     return _public(result, item, day, issuer) | {
         "fields": _fields(content, item, is_public=True),
-        "holder": _company_name(result, content, item) or masked(content.named),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API has had this member since release 0.1
         "end_reason": None,
-        **_company_view(result, content, item),
     }
 
 
@@ -150,11 +174,6 @@ def to_fetch_view(case: Case, item: ServiceItem, places: Places) -> dict[str, An
 def download_view(row: Any) -> dict[str, Any]:
     taken = {"at": time_view(row.at), "channel": row.channel, "actor": row.actor, "language": row.language}
     return taken | ({"hall": row.hall} if row.hall else {})
-
-
-def masked(name: str | None) -> str | None:
-    """Mask a name: return only the first character: enough to compare with a document, too little to learn the name."""
-    return f"{name[:1]}**" if name else None
 
 
 def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
@@ -196,12 +215,4 @@ def _time(at: datetime | None) -> str | None:
 
 
 def _company_view(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
-    return {"company_name": name} if (name := _company_name(result, content, item)) else {}
-
-
-def _company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
-    """Return the name of the company that holds the result. Unlike a person's, it is public."""
-    if not is_company(result.holder):
-        return None
-    stated = applicant_facts.of_answers(applicant_facts.CERTIFICATE, item.description["form"], content.fields)
-    return stated.facts.get(applicant_facts.COMPANY_NAME)
+    return {"company_name": name} if (name := holder.find_company_name(result, content, item)) else {}

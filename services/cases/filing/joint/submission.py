@@ -10,6 +10,7 @@ from onehall.contracts.questions import conditional_documents
 from services.cases.casework import dependent_parts
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part
+from services.cases.core.parties import stated_company
 from services.cases.core.store import load_resolved
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import record_filer
@@ -123,6 +124,7 @@ def _begin_parts(
             by=filing.by,
             filed_hall=hall,
             unused_consents=unused.get(part.item),
+            stated_code=stated_company.find_code(filing.item, filing.answers),
             is_filed_with_it=True,
         )
     return begun

@@ -18,6 +18,7 @@ from services.cases.core.external_references import store as references
 from services.cases.core.external_references.domain import MAX_LENGTH, require_reference
 from services.cases.core.external_references.store import Reference
 from services.cases.core.handling import deadline_timers
+from services.cases.core.parties import stated_company
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import contacts, store
 from services.cases.integrations.legacy_import.assignees import Assignees
@@ -149,6 +150,7 @@ def take_over(tx: Transaction, ready: Sequence[ImportedCase], applicants: Sequen
     for each in saved:
         case = each.case
         index_filed(tx, case, json.dumps(each.form))
+        stated_company.record(tx, case, stated_company.find_code(each.legacy.item, each.form), notify=False)
         outbox.add(tx.session, case.event(CaseTakenOver), sequence=1, actor=SYSTEM)
         reminders.plan(tx, case, each.legacy.item)
         deadline_timers.schedule_next(tx, case)

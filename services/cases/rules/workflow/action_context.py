@@ -88,6 +88,7 @@ class Details:
     on_paper: bool = False
     confirmed: tuple[str, ...] | None = None
     """The warnings that the officer has confirmed. With a list, even an empty one, any other stops an approval."""
+    confirmed_reason: str | None = None
 
 
 NO_DETAILS: Final = Details()

@@ -74,7 +74,8 @@ _FIRST = Prepared(
     UNION ALL
     (SELECT member.id::text, 'company', company.name, NULL, NULL, member.offered_at, json_build_object(
         'company', member.company, 'items', member.items, 'needs_review', member.needs_review,
-        'is_invitation', member.accepted_at IS NULL, 'role', member.role
+        'is_invitation', member.accepted_at IS NULL, 'role', member.role,
+        'credit_code', (SELECT credit_code FROM companies WHERE subject = member.company)
     )
     FROM company_members AS member JOIN accounts AS company ON company.subject = member.company
     WHERE member.ended_at IS NULL AND (member.accepted_at IS NOT NULL OR member.offered_at > :invited_since) AND (

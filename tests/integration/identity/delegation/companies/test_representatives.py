@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import feature_gates
+from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, end_of
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import (
@@ -20,7 +21,7 @@ from onehall.contracts.errors import (
 from onehall.contracts.release import VERSION
 from onehall.local.fakes import population_registry as fake
 from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
-from services.identity.delegation.companies import members
+from services.identity.delegation.companies import announcement, members
 from services.identity.notices.population_registry_lookup import check_person
 from services.identity.people.persons import company_registry_checks
 from services.identity.people.persons.company_registry_client import company_registry
@@ -193,3 +194,23 @@ def test_there_is_no_company_until_the_upgrade_is_finished(driver, register, cod
         with driver.database.transaction() as session:
             feature_gates.add(session, VERSION)
     assert confirm(person, code)
+
+
+def test_a_company_is_announced_after_the_upgrade_and_then_with_each_change(driver, register, code, monkeypatch):
+    owner = new_person(driver, level=3)
+    entry = enter(register, code, owner)
+    with monkeypatch.context() as patch:
+        patch.setattr(feature_gates, "is_finished", lambda _, version: version == "0.5")
+        claim(register, code, owner)
+        handler = owner.add()
+    with driver.database.transaction() as session:
+        announcement.announce_existing(session, Due(VERSION, driver.now, {}), driver.now)
+    owner.do(members.end, handler.id)
+    pass_night(driver, register)
+    entry.name = "翠竹餐饮有限公司"
+    pass_night(driver, register)
+    with driver.database.transaction() as session:
+        found = text("SELECT CAST(body AS json) -> 'data' FROM outbox WHERE strpos(body, :code) > 0")
+        events = session.execute(found, {"code": code}).scalars().all()
+    announced = sorted((event["version"], event["company_name"], len(event["members"].split())) for event in events)
+    assert announced == [(1, NAME, 2), (2, NAME, 1), (3, entry.name, 1)]

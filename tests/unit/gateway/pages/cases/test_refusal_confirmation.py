@@ -102,6 +102,25 @@ def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
     assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
 
 
+def test_a_warning_about_a_company_is_asked_again_until_it_has_a_reason() -> None:
+    def act(_number, _action, _note, _form, details, _version):
+        if not details["confirmed"]:
+            raise InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": "deregistered"}])
+        if "confirmed_reason" not in details:
+            raise InvalidInput([{"pointer": "/confirmed_reason", "rule": "required", "value": True}])
+
+    rpc, gateway = officer()
+    rpc.answers["cases.act_on_case"] = act
+    confirmed = typed(action="approve") | {"_confirmed": "deregistered", "confirmed_reason": ""}
+    for posted, status in ((typed(action="approve"), 200), (confirmed, 422)):
+        page = gateway.post(SENT_TO, data=posted, headers={"Accept-Language": "en"})
+        assert page.status_code == status
+        assert "The company is deregistered" in page.text
+        assert re.search(r'<textarea[^>]*name="confirmed_reason"', page.text)
+    assert "Enter why you approve" in page.text
+    assert gateway.post(SENT_TO, data=confirmed | {"confirmed_reason": "It cancels the licence."}).status_code == 303
+
+
 def test_a_service_that_cannot_ask_about_the_identity_still_approves() -> None:
     # Version skew with 0.5: its `cases` refuses details that it does not know.
     def act(_number, _action, _note, _form, details, _version):

@@ -1,0 +1,115 @@
+"""Whom a result names. A company's names the company as it is at the decision, and never the member who has filed.
+
+A person's result states the answers, because parents apply for their children.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any, Final, NotRequired, TypedDict
+
+from chassis.db import feature_gates
+from onehall.contracts.actors import is_company
+from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store as cases
+from services.cases.core.parties import store as parties
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import domain
+from services.cases.documents.results.domain import Content, HoldingCompany, Result
+
+OF_MEMBER: Final = frozenset(
+    (
+        facts.NAME,
+        facts.DOCUMENT,
+        facts.ID_NUMBER,
+        facts.BIRTH_DATE,
+        facts.PHONE,
+        facts.MAIL,
+        facts.ADDRESS,
+        "registered-address",
+    )
+)
+_OF_COMPANY: Final = (facts.COMPANY_NAME, facts.CREDIT_CODE)
+
+
+class PublicHolder(TypedDict):
+    """`holder` is the name that the document has. A person's is masked, and a company's is public."""
+
+    holder: str | None
+    company_name: NotRequired[str]
+    credit_code: NotRequired[str]
+    is_held_by_person: NotRequired[bool]
+
+
+def list_marked(item: ServiceItem, wanted: Collection[str]) -> set[str]:
+    """Return the questions that ask for one of these facts."""
+    questions = item.description.get("form", {}).get("properties", {})
+    return {name for name, question in questions.items() if question.get(facts.MARK) in wanted}
+
+
+def load_company(tx: Transaction, holder: str) -> HoldingCompany | None:
+    company = parties.load_company(tx.session, holder) if is_company(holder) else None
+    if company is None:
+        return None
+    return {"name": company.name, "credit_code": company.credit_code}
+
+
+def restate(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], company: HoldingCompany) -> dict[str, Any]:
+    """Return the answers with the company's current name, and without the member's identity."""
+    personal = list_marked(item, OF_MEMBER)
+    restated = {name: value for name, value in answers.items() if name not in personal}
+    names = list_marked(item, [facts.COMPANY_NAME])
+    # Version skew with 0.5: it prints only answers, and its document would name nobody.
+    if not feature_gates.is_finished(tx.session, "0.6.0"):
+        names |= list_marked(item, [facts.NAME])
+    restated |= dict.fromkeys(names, company["name"])
+    return restated | dict.fromkeys(list_marked(item, [facts.CREDIT_CODE]), company["credit_code"])
+
+
+def to_compare(item: ServiceItem, holder: str, fields: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the fields by which two results of one holder are compared. A company is the same under a new name, and
+    whichever member has filed."""
+    if not is_company(holder):
+        return fields
+    return {**fields, **dict.fromkeys(list_marked(item, OF_MEMBER.union(_OF_COMPANY)), holder)}
+
+
+def is_replaced(item: ServiceItem, holder: str, older: Mapping[str, Any], newer: Mapping[str, Any]) -> bool:
+    replaces_by = item.description.get("result", {}).get("replaces_by", ())
+    return domain.is_renewed(to_compare(item, holder, older), to_compare(item, holder, newer), replaces_by)
+
+
+def find_company_name(result: Result, content: Content, item: ServiceItem) -> str | None:
+    """Return the holding company's name on the document. Release 0.5 printed one only if the form asked for it."""
+    if result.company:
+        return result.company["name"]
+    if not is_company(result.holder):
+        return None
+    return facts.find_answer(item.description["form"], content.fields, facts.COMPANY_NAME)
+
+
+def describe_publicly(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> PublicHolder:
+    if is_company(result.holder):
+        return _describe_company(tx, result, content, item)
+    if list_marked(item, _OF_COMPANY).isdisjoint(content.fields):
+        return {"holder": mask(content.named)}
+    # anybody can type a company's name, and the document may have no other
+    answers = {**cases.load_form(tx.session, result.number), **content.fields}
+    return {"holder": mask(facts.find_answer(item.description["form"], answers, facts.NAME)), "is_held_by_person": True}
+
+
+def _describe_company(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> PublicHolder:
+    printed = find_company_name(result, content, item)
+    described: PublicHolder = {"holder": printed or mask(content.named)}
+    if company := result.company or load_company(tx, result.holder):
+        described["company_name"] = company["name"]
+        described["credit_code"] = company["credit_code"]
+    if printed:
+        described["company_name"] = printed
+    return described
+
+
+def mask(name: str | None) -> str | None:
+    """Keep only the first character: enough to compare with a document, too little to learn the name."""
+    return f"{name[:1]}**" if name else None

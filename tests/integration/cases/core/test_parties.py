@@ -1,0 +1,250 @@
+"""A case and its result name the company as it is now, whatever the form asks. A typed company is never trusted."""
+
+import json
+import uuid
+from dataclasses import dataclass, replace
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import feature_gates, job_scheduler
+from chassis.db.database import Database
+from chassis.util import clock
+from cli.doctor import wrongly_issued_results
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.events import CompanyChanged
+from services.cases.casework import case_file
+from services.cases.casework.one_step_decision import act_or_decide
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.core.handling import notes
+from services.cases.core.parties import company_copies, stated_company
+from services.cases.documents.applicant_identity import applicant_label
+from services.cases.documents.results.queries import get_result, verify
+from services.cases.documents.results.rate_limits import ResultKeys
+from services.cases.filing.application_checks import prepare_filing
+from services.cases.filing.application_payload import Application
+from services.cases.filing.submission import submit_case
+from services.cases.lists.person_search import list_cases_of
+from tests.support.cases.transactions import opened, transaction
+from tests.support.factories.companies import new_credit_code
+
+NAME = "青竹餐饮有限公司"
+NEW_NAME = "翠竹餐饮有限公司"
+GUIDE = {
+    "name": "食品许可",
+    "department": "market-regulation",
+    "region": "511602",
+    "audience": "organisation",
+    "promised_days": 5,
+    "statutory_days": 10,
+    "fee": 0,
+}
+SOURCES = {
+    "silent": {"result": {"form": "certificate", "electronic": True, "replaces_by": ["id_number"]}},
+    "asking": {"applicant": ["company_name", "credit_code"]},
+    "supplier": {"asks": {"供货": {"credit_code": {"title": "供货商代码", "kind": "credit-code"}}}},
+}
+CATALOGUE = Catalogue(
+    [ServiceItem(compile_item(GUIDE | source | {"code": code}, code, online=True)) for code, source in SOURCES.items()]
+)
+OFFICER = Actor("officer-1", "web", roles=("officer",), department="market-regulation", scopes=("cases",))
+PERSON = Actor("person", "web", scopes=("cases",), acr=2)
+
+
+@dataclass
+class Hall:
+    database: Database
+    member: Actor
+    code: str
+
+    def do(self, actor, command, *args, account=None, **kwargs):
+        with opened(self.database, actor=actor, catalogue=CATALOGUE, account=account) as tx:
+            return command(tx, *args, **kwargs)
+
+    def sql(self, statement, **values):
+        with self.database.transaction() as session:
+            return session.execute(text(statement), values).scalars().all()
+
+    def announce(self, version=1, name=NAME, state="registered", members="-"):
+        event = CompanyChanged("notice", self.member.subject, version, self.code, name, "青竹路1号", state, members)
+        with self.database.transaction() as session:
+            company_copies.save_announced(session, event)
+
+    def account(self, name=NAME):
+        facts = {"name": name, "credit_code": self.code, "address": "青竹路1号", "is_deregistered": False}
+        return {"name": "李桂芳", "documents": [], "company": facts}
+
+    def form(self, item, **answers):
+        given = {"company_name": NAME, "credit_code": self.code} | answers
+        return {name: given.get(name, value) for name, value in CATALOGUE.get(item).description["example"].items()}
+
+    def file(self, actor, item, account=None, **answers):
+        filing = prepare_filing(CATALOGUE, actor, Application(item, self.form(item, **answers)))
+        return self.do(actor, submit_case, filing, account=account)["number"]
+
+    def correct(self, actor, number, account=None, **answers):
+        self.do(OFFICER, act_or_decide, number, "request_correction", note="sign it")
+        self.do(actor, act_or_decide, number, "correct", form=self.form("asking", **answers), account=account)
+
+    def approve(self, number, **details):
+        self.do(OFFICER, act_or_decide, number, "accept_and_approve", details=details)
+        return self.do(OFFICER, get_result, number)
+
+    def verify(self, result):
+        return self.do(PERSON, verify, ResultKeys("k" * 43), result["code"])
+
+    def parties(self, number):
+        return {party["role"]: party for party in self.do(OFFICER, case_file.get_case, number)["parties"]}
+
+    def find(self, account="nobody", code=None):
+        return [case["number"] for case in self.do(OFFICER, list_cases_of, account, code)["items"]]
+
+    def notices(self):
+        events = map(json.loads, self.sql("SELECT body FROM outbox WHERE body LIKE '%company.stated%'"))
+        return [event["data"]["item"] for event in events if event["data"]["company"] == self.member.subject]
+
+
+@pytest.fixture
+def hall(cases_database):
+    member = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act="member", acr=2)
+    return Hall(cases_database, member, new_credit_code())
+
+
+def printed(result):
+    return [field["value"] for field in result["fields"]]
+
+
+@pytest.mark.parametrize("item", ["silent", "asking"])
+def test_a_result_keeps_the_name_that_the_company_had_at_the_decision(hall, item):
+    number = hall.file(hall.member, item)
+    hall.announce(2, NEW_NAME)
+    hall.announce(1)
+    hall.announce(2, NEW_NAME)
+    party = hall.parties(number)["applicant"]
+    assert (party["name"], party["credit_code"], party["former_names"]) == (NEW_NAME, hall.code, [NAME])
+    with opened(hall.database, catalogue=CATALOGUE) as tx:
+        rows = applicant_label.SOURCES.execute(tx.session, {"labelled": [number]}).mappings()
+        assert applicant_label.list_labels(tx, rows) == {number: NEW_NAME}
+    result = hall.approve(number, confirmed=[])
+    assert printed(result) == [NEW_NAME, hall.code]
+    hall.announce(3, "紫竹餐饮有限公司")
+    assert hall.do(OFFICER, get_result, number) == result
+    assert hall.verify(result)["holder"] == NEW_NAME
+
+
+def test_a_filing_names_its_company_before_the_upgrade_is_finished(hall, monkeypatch):
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    number = hall.file(hall.member, "silent", hall.account())
+    assert hall.parties(number)["applicant"]["state"] == "unknown"
+    assert printed(hall.approve(number)) == [NAME, hall.code]
+    # release 0.5 does not read this column
+    hall.sql("UPDATE results SET company = NULL WHERE number = :number RETURNING 1", number=number)
+    assert printed(hall.do(OFFICER, get_result, number)) == [NAME]
+
+
+def test_a_correction_may_keep_the_former_name(hall):
+    number = hall.file(hall.member, "asking", hall.account())
+    hall.announce(1, NEW_NAME)
+    hall.correct(hall.member, number, hall.account(NEW_NAME))
+    assert printed(hall.approve(number)) == [NEW_NAME, hall.code]
+
+
+def test_a_colleagues_certificate_replaces_one_that_names_an_employee(hall):
+    older = hall.approve(hall.file(hall.member, "silent"))
+    hall.announce()
+    hall.approve(hall.file(hall.member, "silent", id_number="440524188001010014"))
+    assert hall.verify(older)["status"] == "superseded"
+
+
+def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypatch):
+    monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: hall.database)
+    for item in CATALOGUE.all():
+        hall.sql(
+            "INSERT INTO item_versions VALUES (:code, :version, 'file', :content, '', now())"
+            " ON CONFLICT DO NOTHING RETURNING 1",
+            code=item.code,
+            version=item.version,
+            content=json.dumps(item.description),
+        )
+    unnamed = hall.approve(hall.file(hall.member, "supplier"))
+    others = [hall.approve(hall.file(hall.member, "asking")), hall.approve(hall.file(PERSON, "supplier"))]
+    hall.announce()
+    others.append(hall.approve(hall.file(hall.member, "supplier")))
+    assert hall.do(OFFICER, get_result, unnamed["case"]) == unnamed
+    assert hall.verify(unnamed).items() >= {"holder": "李**", "company_name": NAME}.items()
+    findings = str(wrongly_issued_results.find())
+    assert [result for result in (unnamed, *others) if result["case"] in findings] == [unnamed]
+    hall.do(OFFICER, notes.add_note, unnamed["case"], "checked")
+    assert unnamed["case"] not in str(wrongly_issued_results.find())
+
+
+@pytest.mark.parametrize(("warning", "state"), [("deregistered", "deregistered"), ("stated-company", "registered")])
+def test_a_change_after_the_filing_needs_a_confirmation_with_a_reason(hall, warning, state):
+    actor = hall.member if warning == "deregistered" else PERSON
+    hall.announce(members=PERSON.subject)
+    number = hall.file(actor, "asking")
+    hall.announce(2, state=state)
+    with pytest.raises(InvalidInput, match=warning):
+        hall.approve(number, confirmed=[])
+    with pytest.raises(InvalidInput, match="/confirmed_reason"):
+        hall.approve(number, confirmed=[warning], confirmed_reason=" ")
+    hall.approve(number, confirmed=[warning], confirmed_reason="saw the papers")
+    assert "saw the papers" in str(hall.do(OFFICER, case_file.list_notes, number))
+    assert "saw the papers" not in str(hall.do(actor, case_file.get_case_file, number))
+
+
+def test_a_company_learns_of_an_outsider_but_the_case_stays_the_persons(hall):
+    hall.announce()
+    number = hall.file(PERSON, "asking")
+    hall.correct(PERSON, number, full_name="王小红")
+    assert hall.notices() == ["asking"]
+    assert hall.parties(number)["stated-company"]["is_member"] is False
+    own = hall.do(PERSON, case_file.get_case, number)
+    assert "parties" not in own
+    assert hall.member.subject not in str(own)
+    with pytest.raises(NotFound):
+        hall.do(hall.member, case_file.get_case, number)
+    assert hall.verify(hall.approve(number)).items() >= {"holder": "王**", "is_held_by_person": True}.items()
+
+
+def test_a_member_and_a_suppliers_code_warn_nobody(hall):
+    hall.announce(members=PERSON.subject)
+    hall.approve(hall.file(PERSON, "asking"), confirmed=[])
+    assert list(hall.parties(hall.file(replace(PERSON, subject="other"), "supplier"))) == ["applicant"]
+    assert hall.notices() == []
+
+
+def test_a_correction_states_another_company(hall):
+    hall.announce()
+    before = new_credit_code()
+    number = hall.file(PERSON, "asking", credit_code=before)
+    hall.correct(PERSON, number)
+    assert (hall.find(code=before), hall.find(hall.member.subject), hall.notices()) == ([], [number], ["asking"])
+
+
+def test_a_company_that_gets_its_account_later_is_linked(hall):
+    number = hall.file(PERSON, "asking")
+    assert hall.parties(number)["stated-company"].items() >= {"state": "unknown", "is_member": None}.items()
+    assert hall.find(code=hall.code) == [number]
+    hall.announce()
+    with pytest.raises(NotFound):
+        hall.do(replace(OFFICER, represents=(hall.member.subject,)), case_file.get_case, number)
+
+
+def test_the_end_of_the_upgrade_finds_the_codes_of_open_cases(hall, monkeypatch):
+    monkeypatch.setattr(stated_company, "BATCH_SIZE", 1)
+    earlier, closed, first, second = (hall.file(PERSON, "asking") for _ in range(4))
+    hall.approve(closed)
+    hall.sql("UPDATE cases SET stated_code = NULL WHERE stated_code = :code RETURNING 1", code=hall.code)
+    hall.announce()
+    with hall.database.transaction() as session:
+        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, "0.6.0", {"after": earlier})
+
+    def backfill(session, due):
+        stated_company.backfill(transaction(session, now=clock.now(), catalogue=CATALOGUE), due)
+
+    while job_scheduler.run_due(hall.database, "cases", feature_gates.FINISHED, backfill, clock.now()):
+        pass
+    assert (hall.find(hall.member.subject), hall.notices()) == ([second, first], [])
