@@ -14,6 +14,7 @@ from typing import Any, NotRequired, TypedDict
 from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
+from onehall.contracts.responses.tasks import CompanyTasks, Task
 
 
 class DueView(TypedDict):
@@ -53,6 +54,8 @@ class CaseView(TypedDict):
     filed_hall: str | None
     papers: str | None
     appointment_on: str | None
+    # Version skew with 0.5: its `cases` sends no tasks.
+    tasks: NotRequired[list[Task]]
     awaits_applicant: NotRequired[bool]
     question: NotRequired[str]
     step_ends_from: NotRequired[str]
@@ -133,6 +136,7 @@ class Overview(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     offers: list[dict[str, Any]]
+    companies: NotRequired[CompanyTasks]
 
 
 class CasesByState(TypedDict):
@@ -141,6 +145,7 @@ class CasesByState(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     done: FirstCases
+    companies: NotRequired[CompanyTasks]
 
 
 class HistoryEntry(TypedDict):

@@ -440,6 +440,13 @@ class CaseFiling(TypedDict):
     must not contain an ID number"""
 
 
+class Task(TypedDict):
+    kind: str
+    """later releases may add kinds"""
+    due_on: str | None
+    """the last day, if the task has one"""
+
+
 class Due(TypedDict):
     """The time limit of a case. `on` is the last day of the promised limit, and `statutory_on` that of the
     statutory one. `days_left` is only set while the time limit is paused (`stopped`)."""
@@ -615,6 +622,8 @@ class Case(TypedDict):
     """the first day on which a step with `min_days` may end"""
     question: NotRequired[str | None]
     """`asked` while a question to the applicant is open, `answered` until staff next work on the case"""
+    tasks: NotRequired[list[Task] | None]
+    """what the applicant has to do, the most urgent first. Absent while a service of release 0.5 responds"""
     awaits_applicant: NotRequired[bool]
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None

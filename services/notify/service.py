@@ -149,6 +149,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_company_members_changed(self, session: Session, envelope: Envelope) -> None:
         company_fan_out.follow_members(session, envelope)
 
+    # Version skew with 0.5: only its gateways call this, and `count_waiting` with it.
     @rpc
     def get_waiting_by_company(self) -> dict[str, int]:
         with self.database.transaction() as session:

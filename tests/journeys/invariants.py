@@ -243,6 +243,9 @@ def pages_show_the_tasks(journey: Journey) -> None:
         own = _own_browser(journey, agent)
         home = own.open("/")
         record("own-home", translate("home.nothing-waits") not in home.text, home)
+        for press in (form for form in home.forms if form.path.endswith("/act")):
+            page = own.copy().submit(press)
+            journey.record("next-step.company-task", page.status == 200 and journey.number in page.path, page)
         companies = own.open("/account/companies")
         record("companies", translate("companies.waiting", count=1) in companies.text, companies)
     if journey.pending and agent.person.can_sign_in and (agent.company or not agent.grant):
@@ -250,7 +253,7 @@ def pages_show_the_tasks(journey: Journey) -> None:
         record("closing", any(journey.number in url for url in closing.links), closing)
     if journey.combination.channel.name == "partner":
         (case,) = journey.city.partner_api.read("/cases", reference=journey.reference)["items"]
-        record("partner", case["status"] == "correction_requested" or case.get("tasks"), case)
+        record("partner", case["tasks"], case)
 
 
 def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object, object], None]) -> None:
@@ -271,7 +274,7 @@ def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object
         journey.record("access.progress-link", not code, "a company's case has a progress code")
     elif journey.responder.person is journey.applicant and pages.shows_progress_code:
         progress = journey.city.staff_api.read(f"/progress/{journey.number}", code=code[1] if code else "")
-        record("progress", progress["awaited"] == "applicant" or progress.get("tasks"), progress)
+        record("progress", progress["tasks"], progress)
     if journey.joint:
         bundle = browser.open(f"{pages.base}/joint/{journey.joint}")
         record("bundle", translate("joint.asked-of-you") in bundle.text, bundle)

@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 
 from gateway.api.cases.filer_schemas import FiledBy, Party
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
+from gateway.api.cases.task_schemas import TASKS, Task
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
 from onehall.contracts.actors import CHANNELS
@@ -318,6 +319,7 @@ class Case(BaseModel):
         default=None,
         description="`asked` while a question to the applicant is open, `answered` until staff next work on the case",
     )
+    tasks: list[Task] | None = Field(default=None, description=TASKS)
     awaits_applicant: bool = Field(
         default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
     )

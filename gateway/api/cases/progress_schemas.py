@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from gateway.api.cases.case_schemas import Due
+from gateway.api.cases.task_schemas import TASKS, Task
 from gateway.api.schemas import LanguageText
 
 
@@ -29,5 +30,6 @@ class Progress(BaseModel):
     due: Due
     answer_by: date | None = Field(description="the last day on which the applicant can answer")
     awaited: Literal["applicant", "department", "nobody"] = Field(description="who has to act next")
+    tasks: list[Task] | None = Field(default=None, description=TASKS)
     missing: list[LanguageText] = Field(description="documents and fields that the applicant must add")
     history: list[ProgressEntry]

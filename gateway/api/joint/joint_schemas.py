@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from gateway.api.cases.case_schemas import CaseStatus, Decision, Due, HistoryEntry, UnusedConsent
+from gateway.api.cases.task_schemas import TASKS, Task
 from gateway.api.documents.document_schemas import Documents
 from gateway.api.item_schemas import ItemDocument, NamedItem
 from gateway.api.schemas import Body, Code, Form, Ids, LanguageText
@@ -108,6 +109,7 @@ class JointPart(_Part):
     decision: Decision | None
     due: Due | None
     answer_by: date | None
+    tasks: list[Task] | None = Field(default=None, description=TASKS)
     awaits_applicant: bool = Field(default=False, description="whether its case waits in a step of the applicant")
     delivered_by: str | None
     updated_at: datetime | None

@@ -16,7 +16,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION, delete_session_cookies
 from gateway.pages.auth.signed_out import show_end
-from gateway.pages.cases import todo_links
+from gateway.pages.cases import company_todos, todo_links
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.usecases import personal_data_export
@@ -160,11 +160,14 @@ async def show_closing(page: ThisPage) -> Response:
 async def _closing(page: Page, error: str = "") -> Response:
     """Respond with the page for closing an account. It lists all applications and messages that are not finished, and
     says what happens to them, because nobody can continue them after the account was closed."""
+    memberships = page.signed_in.memberships
     try:
-        own = await page.call_as_oneself(cases.list_by_state)
+        own = await company_todos.call_with(
+            memberships, lambda **more: page.call_as_oneself(cases.list_by_state, **more)
+        )
     except ServiceUnavailable:
         # people can close their account even if a service is down
-        return await _closing_page(page, error, None)
+        return await _closing_page(page, error, None, company_todos.CompanyTodos())
     waiting = todo_links.with_urls(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
     under_way = [
@@ -172,15 +175,19 @@ async def _closing(page: Page, error: str = "") -> Response:
         for each in own["under_way"]["items"]
         if each["number"] not in numbers
     ]
-    return await _closing_page(page, error, waiting + under_way)
+    of_companies = company_todos.describe(memberships, own.get("companies"), "")
+    return await _closing_page(page, error, waiting + under_way, of_companies)
 
 
-async def _closing_page(page: Page, error: str, open_items: list[dict[str, Any]] | None) -> Response:
+async def _closing_page(
+    page: Page, error: str, open_items: list[dict[str, Any]] | None, of_companies: company_todos.CompanyTodos
+) -> Response:
     return page.render(
         "account/close_account.html",
         status=422 if error else 200,
         fault=error,
         open_items=open_items,
+        of_companies=of_companies,
         is_staff=bool(page.signed_in.actor.roles),
         has_password=await _has_password(page),
     )

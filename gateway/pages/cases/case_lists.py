@@ -19,8 +19,8 @@ from gateway.exports import cases_csv, cases_xlsx
 from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
+from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases import search as person_search
-from gateway.pages.cases import todo_links
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
@@ -94,7 +94,9 @@ async def search(page: ThisPage) -> Response:
 
 
 async def _show_by_state(page: Page) -> Response:
-    own, _ = await asyncio.gather(page.call(cases.list_by_state), page.count_unread())
+    memberships = company_todos.list_other_memberships(page)
+    by_state = company_todos.call_with(memberships, lambda **more: page.call(cases.list_by_state, **more))
+    own, _ = await asyncio.gather(by_state, page.count_unread())
     waiting, under_way, done = own["waiting"], own["under_way"], own["done"]
     if page.channel is not KIOSK_CHANNEL:
         waiting = todo_links.one_for_each_case(waiting)
@@ -102,6 +104,7 @@ async def _show_by_state(page: Page) -> Response:
     return page.render(
         "kiosk/cases.html" if page.channel is KIOSK_CHANNEL else "cases/my_cases.html",
         waiting=todo_links.with_urls(waiting, page.channel.base),
+        of_companies=company_todos.describe(memberships, own.get("companies"), page.channel.base),
         under_way=under_way | {"groups": groups_of(under_way["items"])},
         done=done,
         asked={},

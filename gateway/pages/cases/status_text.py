@@ -13,6 +13,8 @@ from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import expected_on
+from gateway.web.tasks import read_tasks
+from onehall.contracts.responses.tasks import QUESTION, STEP
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
 _DECISIVE_EVENTS: Final = (
@@ -113,8 +115,8 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
     the response of `cases.get_progress`."""
     status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
-    is_applicants_turn = progress.get("awaited") == "applicant" or progress.get("awaits_applicant")
-    if is_applicants_turn and status in ("submitted", "accepted"):
+    kinds = [task["kind"] for task in read_tasks(progress)]
+    if STEP in kinds:
         status = "awaits_applicant"
     name = translate.pick(progress.get("department_name"))
     department = translate("stands.the", name=name) if name else translate.word("department", progress["department"])
@@ -130,6 +132,10 @@ def for_callers(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
     status_sentence = for_anybody(file["case"] | {"department_name": _own_name(file)}, translate)
+    if any(task["kind"] == QUESTION for task in read_tasks(file["case"])):
+        status_sentence = translate(
+            "stands.sentences", first=translate("progress.question-open"), second=status_sentence
+        )
     if not file["case"]["answer_by"]:
         return status_sentence
     until = translate("case.answer-by-staff", day=translate.last_day(file["case"]["answer_by"]))

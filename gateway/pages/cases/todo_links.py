@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from chassis.domain.case_responses import FirstCases
+from onehall.contracts.responses.tasks import QUESTION
 
 
 def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
@@ -15,13 +16,15 @@ def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, An
 
 
 def one_for_each_case(waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Keep the most urgent to-do of each case, which is the first. The case's page has the others. A certificate that
-    is about to expire is rather renewed than collected."""
+    """Keep the most urgent to-do of each case, which is the first, and note if the case also `has_question`. A
+    certificate that is about to expire is rather renewed than collected."""
     kept: dict[str, dict[str, Any]] = {}
     for each in waiting:
         key = each.get("number") or each["draft"]
         if key not in kept or each["kind"] == "renew":
             kept[key] = each
+        elif each["kind"] == QUESTION:
+            kept[key] = kept[key] | {"has_question": True}
     return list(kept.values())
 
 
@@ -32,8 +35,8 @@ def without(waiting: list[dict[str, Any]], listed: FirstCases) -> FirstCases:
 
 
 def _with_kind(each: dict[str, Any]) -> dict[str, Any]:
-    """Give a step of the applicant a kind of its own. `cases` lists it with the corrections."""
-    return each | {"kind": "step", "name": each["step"], "missing": []} if "step" in each else each
+    # Version skew with 0.5: its `cases` lists a step of the applicant as a correction.
+    return each | {"kind": "step"} if "step" in each else each
 
 
 def _page_of(each: dict[str, Any]) -> str:

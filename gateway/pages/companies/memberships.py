@@ -8,11 +8,12 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
+from gateway.pages.cases import company_todos
 from gateway.problems import describe_error
-from gateway.rpc_methods import identity, notify
+from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
-from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable, StepUpRequired
+from onehall.contracts.errors import InvalidInput, NotFound, StepUpRequired
 
 PATH: Final = "/account/companies"
 router = APIRouter(prefix=PATH)
@@ -41,14 +42,9 @@ async def show_companies(page: ThisPage) -> Response:
 
 async def _show(page: Page, errors: dict[str, str] | None = None, code: str = "") -> Response:
     found = await page.call(identity.list_companies)
-    waiting: dict[str, int] = {}
-    is_waiting_unknown = False
-    if found["memberships"] and not errors:
-        try:
-            waiting = await page.call(notify.get_waiting_by_company)
-        except ServiceUnavailable:
-            # the list is of use without the counts
-            is_waiting_unknown = True
+    # a refused claim has used the page's other call
+    counts = {} if errors else await company_todos.count_by_company(page, found["memberships"])
+    waiting = counts or {}
     ordered = sorted(found["memberships"], key=lambda each: (not each["is_invitation"], each["company"] not in waiting))
     params = page.request.query_params
     q = params.get("q", "").strip()
@@ -56,7 +52,7 @@ async def _show(page: Page, errors: dict[str, str] | None = None, code: str = ""
         "companies/list.html",
         422 if errors else 200,
         found=found,
-        is_waiting_unknown=is_waiting_unknown,
+        is_waiting_unknown=counts is None,
         shown=[each for each in ordered if q.upper() in f"{each['name']} {each['credit_code']}".upper()],
         q=q,
         waiting=waiting,

@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.catalogue_cache import Cards, ItemSearch
+from gateway.pages.cases import company_todos
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
@@ -84,12 +85,19 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
     district = page.district.code
     found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
     services = found["items"] if found else await _suggested_services(page)
+    memberships = page.signed_in.memberships
+    waiting: dict[str, int] = {}
+    # a search has used the page's other call
+    if found is None:
+        waiting = await company_todos.count_by_company(page, memberships) or {}
     params = page.request.query_params
     done = params.get("done", "")
     return page.render(
         "counter/visit.html",
         status=status,
         todos=todos,
+        companies=sorted(memberships, key=lambda member: member["company"] not in waiting),
+        waiting=waiting,
         services=services,
         # a draft is continued, no matter who has begun it
         begun={each["item"]: each["draft"] for each in todos if each["next"] == BEGUN},

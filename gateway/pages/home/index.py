@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.i18n import CATALOGUES, DEFAULT
-from gateway.pages.cases import todo_links
+from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
 from gateway.rpc_methods import cases
@@ -152,12 +152,16 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
     guide = await _sections(page)
     if page.visitor is None:
         return page.render("home/home.html", todos=None, is_staff=False, guide=guide)
-    own, _ = await asyncio.gather(
-        page.call(cases.get_overview, page.visitor.age, district=district or None), page.count_unread()
+    age = page.visitor.age
+    memberships = company_todos.list_other_memberships(page)
+    overview = company_todos.call_with(
+        memberships, lambda **more: page.call(cases.get_overview, age, district=district or None, **more)
     )
+    own, _ = await asyncio.gather(overview, page.count_unread())
+    of_companies = company_todos.describe(memberships, own.get("companies"), page.channel.base)
     waiting = todo_links.with_urls(todo_links.one_for_each_case(own["waiting"]), page.channel.base)
     shown = own | {"waiting": waiting, "under_way": todo_links.without(waiting, own["under_way"])}
-    return page.render("home/home.html", todos=shown, is_staff=is_staff(page), guide=guide)
+    return page.render("home/home.html", todos=shown, of_companies=of_companies, is_staff=is_staff(page), guide=guide)
 
 
 async def _sections(page: Page) -> CachedSections:

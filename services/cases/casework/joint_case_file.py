@@ -21,6 +21,7 @@ from services.cases.documents.requirements import joint as joint_documents
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.tasks import list_tasks
 
 _REASONED: Final = ("case.refused", "case.not-accepted")
 
@@ -213,6 +214,7 @@ def _part_view(tx: Transaction, each: Progress, item: ServiceItem) -> dict[str, 
         "department": case.handled_by if case else item.department,
         "department_name": tx.catalogue.authority_name(item) if not case or not case.handler else None,
         "awaits_applicant": case is not None and case.awaits_applicant,
+        "tasks": list_tasks(case) if case else [],
         "number": case.number if case else None,
         "state": each.state,
         "because": list(each.because),

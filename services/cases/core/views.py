@@ -16,6 +16,7 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day, due_state
 from services.cases.rules.workflow.roles import is_partner, system_of
 from services.cases.rules.workflow.states import OPEN, STAFF
+from services.cases.rules.workflow.tasks import list_tasks
 
 
 def case_view(case: Case, catalogue: Catalogue) -> CaseView:
@@ -43,6 +44,7 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
         "filed_hall": case.filed_hall,
         "papers": case.papers,
         "appointment_on": _day(case.appointment_on),
+        "tasks": list_tasks(case),
     }
     if case.awaits_applicant:
         view["awaits_applicant"] = True

@@ -235,7 +235,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"result.see-{form}" for form in (results.CERTIFICATE, results.DECISION)),
         *(f"result.seal-{state}" for state in ("sealed", "awaited", "on-request", "refused")),
         *(f"{family}.{kind}" for family in ("waiting", "waiting-button") for kind in overview.KINDS),
-        *(f"waiting-day.{kind}" for kind in overview.KINDS if kind not in (overview.EVIDENCE, overview.QUESTION)),
+        *(f"waiting-day.{kind}" for kind in overview.KINDS if kind not in ("evidence", "question", "step")),
         *(f"offers.why-{why}" for why in (overview.BY_AGE, overview.BY_RESULT, overview.BY_END)),
         *(f"done.{state}" for state in ("approved", "refused", *ENDED) if state != "closed"),
         *(f"done.see-{form}" for form in (results.CERTIFICATE, results.DECISION)),

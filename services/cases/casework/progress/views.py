@@ -17,6 +17,7 @@ from services.cases.core.views import time_view
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
 from services.cases.rules.workflow.states import AWAITING, ENDED
+from services.cases.rules.workflow.tasks import list_tasks
 
 MAX_ENTRIES: Final = 100
 _OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated", "step.returned"))
@@ -46,6 +47,7 @@ def progress_view(
         "due": promised,
         "answer_by": case.answer_by.isoformat() if case.answer_by else None,
         "awaited": _awaited(case, item),
+        "tasks": list_tasks(case),
         "missing": missing_names(case, item.description, entries),
         "history": [
             {"at": time_view(entry.at), "event": entry.event} for entry in unrated if entry.event not in _OF_STAFF

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
+from onehall.contracts.responses.tasks import QUESTION, STEP
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as case_store
@@ -19,6 +20,7 @@ from services.cases.lists.my_cases.store import Row
 from services.cases.rules.workflow import permissions, roles, states
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import requests_in
+from services.cases.rules.workflow.tasks import list_tasks
 
 ACCEPT: Final = "accept"
 TAKE: Final = "take"
@@ -83,25 +85,30 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
     requests = progress.list_requests(tx.session, [case.number for case in cases])
     for case in cases:
         item = tx.item(case.item, case.item_version)
-        if case.awaits_applicant:
-            step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
-            if item.procedure.step(case.step, case.status).takes_files:
-                step["step_with_files"] = case.step
-            yield _entry(tx, case, WAIT) | step | {"due": due_view(case)}
-            continue
-        if case.status not in states.AWAITING:
-            yield _entry(tx, case, ANSWER)
-            continue
-        correction_requests = requests_in(requests.get(case.number, ()))
-        named = correction_requests[-1].named if correction_requests else ()
-        documents = correction_requests[-1].documents if correction_requests else []
-        # the photo that a certificate shows has to be a file, so it cannot just be ticked
-        is_printed = printed_in(item.description) in documents
-        is_documents_only = bool(documents) and all(each.document for each in named) and not is_printed
-        next_step = TAKE if is_documents_only else CORRECT
-        yield _entry(tx, case, next_step, item, documents) | {
-            "on": case.answer_by.isoformat() if case.answer_by else None
-        }
+        for task in list_tasks(case):
+            if task["kind"] == STEP:
+                yield _step_entry(tx, case, item)
+            elif task["kind"] == QUESTION:
+                yield _entry(tx, case, ANSWER)
+            else:
+                yield _request_entry(tx, case, item, requests.get(case.number, ())) | {"on": task["due_on"]}
+
+
+def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> dict[str, Any]:
+    step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
+    if item.procedure.step(case.step, case.status).takes_files:
+        step["step_with_files"] = case.step
+    return _entry(tx, case, WAIT) | step | {"due": due_view(case)}
+
+
+def _request_entry(tx: Transaction, case: Case, item: ServiceItem, history: Sequence[Any]) -> dict[str, Any]:
+    correction_requests = requests_in(history)
+    named = correction_requests[-1].named if correction_requests else ()
+    documents = correction_requests[-1].documents if correction_requests else []
+    # the photo that a certificate shows has to be a file, so it cannot just be ticked
+    is_printed = printed_in(item.description) in documents
+    is_documents_only = bool(documents) and all(each.document for each in named) and not is_printed
+    return _entry(tx, case, TAKE if is_documents_only else CORRECT, item, documents)
 
 
 def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:

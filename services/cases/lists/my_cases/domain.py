@@ -11,12 +11,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-CORRECT: Final = "correct"
-"""An office has requested something that is missing or wrong, and the case waits for it."""
-SUPPLY: Final = "supply"
-"""The case was accepted provisionally, and a document has to follow."""
-QUESTION: Final = "question"
-"""Staff have asked a question. The case goes on meanwhile."""
+from onehall.contracts.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY
+
 EVIDENCE: Final = "evidence"
 """A document was fetched, and the person has to check it before the office may see it."""
 FETCH: Final = "fetch"
@@ -26,7 +22,7 @@ RENEW: Final = "renew"
 DRAFT: Final = "draft"
 """A form was begun and not submitted."""
 
-_RANKS: Final = ((CORRECT, SUPPLY, QUESTION), (EVIDENCE,), (FETCH,), (RENEW, DRAFT))
+_RANKS: Final = ((CORRECT, SUPPLY, STEP, QUESTION), (EVIDENCE,), (FETCH,), (RENEW, DRAFT))
 """The order of things that wait for a person: first what an office waits for, then what is ready, and last what expires
 by itself."""
 KINDS: Final = tuple(kind for kinds in _RANKS for kind in kinds)

@@ -11,9 +11,8 @@ from chassis.domain.working_days import day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.tasks import MemberScope
 from services.cases.casework import joint_case_file
-from services.cases.casework.progress import store as progress
-from services.cases.casework.progress.views import missing_names
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.authorization_sql import Scope
@@ -22,13 +21,15 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view, time_view
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
-from services.cases.lists.my_cases import domain, store
+from services.cases.lists.my_cases import domain, store, todos
 from services.cases.lists.my_cases.store import Limits, Row
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.renewal import MAX_RENEWAL_DAYS, renewal_time
 
 MAX_WAITING: Final = 50
 """The limit for each kind of thing that waits for the person."""
+MAX_OF_COMPANIES: Final = 5
+"""How many cases of the person's companies the home page shows."""
 FEW_UNDER_WAY: Final = 3
 MAX_UNDER_WAY: Final = 20
 MAX_DONE: Final = 10
@@ -41,24 +42,30 @@ OFFERED_BEFORE: Final = timedelta(days=90)
 """The home page offers a renewal this long before the certificate expires."""
 
 
-def get_overview(tx: Transaction, age: int | None, district: str | None = None) -> Overview:
+def get_overview(
+    tx: Transaction, age: int | None, district: str | None = None, companies: Sequence[MemberScope] = ()
+) -> Overview:
     """Return `{"waiting", "under_way", "offers"}` for the home page.
 
-    `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`.
+    `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`. With their
+    `companies`, the response has what waits for these, too.
     """
     whose = whose_of(tx.actor)
     named = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
     offered = {sibling for code in named for sibling in district_selection.codes_of(tx.catalogue, code)}
     found = store.read_overview(tx.session, whose, limits_of(tx, FEW_UNDER_WAY), tx.catalogue.named_by, offered)
-    return {
+    overview: Overview = {
         "waiting": _waiting(tx, whose, found),
         "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
         "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
     }
+    if companies:
+        overview["companies"] = todos.load_company_tasks(tx, companies, MAX_OF_COMPANIES)
+    return overview
 
 
-def list_by_state(tx: Transaction) -> CasesByState:
-    """Return `{"waiting", "under_way", "done"}` for "my cases".
+def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = ()) -> CasesByState:
+    """Return `{"waiting", "under_way", "done"}` for "my cases", and what waits for the person's `companies`.
 
     A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result.
     """
@@ -70,11 +77,14 @@ def list_by_state(tx: Transaction) -> CasesByState:
     }
     done = _page(tx, found["done"], MAX_DONE)
     done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
-    return {
+    by_state: CasesByState = {
         "waiting": _waiting(tx, whose, found),
         "under_way": _page(tx, found["under_way"], MAX_UNDER_WAY),
         "done": done,
     }
+    if companies:
+        by_state["companies"] = todos.load_company_tasks(tx, companies, MAX_WAITING)
+    return by_state
 
 
 def limits_of(tx: Transaction, under_way: int) -> Limits:
@@ -126,29 +136,10 @@ def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
 
     `on` in each entry is the last day, or for a result the day on which it was issued.
     """
-    waiting = [*_awaited(tx, found), *_ready(tx, found), *begun(tx, found)]
+    waiting = [*todos.describe_tasks(tx, found["awaited"]), *_unseen(tx, found), *_ready(tx, found), *begun(tx, found)]
     if whose.mandate is None:
-        waiting += [*_unseen(tx, found), *_ending(tx, found)]
+        waiting += _ending(tx, found)
     return domain.in_order(waiting)
-
-
-def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
-    cases = [(store.case_of(row), row["named"]) for row in found["awaited"]]
-    requests = progress.list_requests(tx.session, [case.number for case, _ in cases])
-    for case, named in cases:
-        item = tx.item(case.item, case.item_version)
-        if case.awaits_applicant:
-            step = item.awaited_name(case.step, case.status)
-            about = {"number": case.number, "named": named, "step": step}
-            yield _entry(domain.CORRECT, tx.catalogue, case.item, None, **about)
-            continue
-        if case.status not in states.AWAITING:
-            yield _entry(domain.QUESTION, tx.catalogue, case.item, None, number=case.number, named=named)
-            continue
-        kind = domain.CORRECT if case.status == states.CORRECTION_REQUESTED else domain.SUPPLY
-        on = case.answer_by.isoformat() if case.answer_by else None
-        missing = missing_names(case, item.description, requests.get(case.number, []))
-        yield _entry(kind, tx.catalogue, case.item, on, number=case.number, named=named, missing=missing)
 
 
 def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:

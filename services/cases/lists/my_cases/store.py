@@ -14,12 +14,13 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.authorization_sql import Scope, in_scope
+from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import named
 from services.cases.filing.drafts.store import FILED_AS
 from services.cases.lists.my_cases.domain import LastApplication
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import ASKED, AWAITING, AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.rules.workflow.states import ENDED, OPEN
+from services.cases.rules.workflow.tasks import HAS_TASKS
 
 Row = Mapping[str, Any]
 
@@ -35,16 +36,13 @@ def _listed(words: Sequence[str]) -> str:
 
 
 _IS_OPEN: Final = f"status IN ({_listed(OPEN)})"
-_IS_AWAITED: Final = (
-    f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT} OR question IS NOT DISTINCT FROM '{ASKED}')"
-)
 _MINE: Final = in_scope()
 _AWAITED: Final = f"""
-    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {_IS_AWAITED}
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {HAS_TASKS}
     ORDER BY answer_by, number LIMIT :max_waiting
 """  # noqa: S608
 _UNDER_WAY: Final = f"""
-    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {_IS_AWAITED}
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {HAS_TASKS}
     ORDER BY due_on, number DESC LIMIT :max_under_way
 """  # noqa: S608
 _DONE: Final = f"""
@@ -73,7 +71,7 @@ _ENDING: Final = f"""
 _UNSEEN: Final = f"""
     SELECT e.number, c.item, min(c.joint) AS joint, min({named("c")}) AS named
     FROM evidence e JOIN cases c ON c.number = e.number
-    WHERE e.applicant = :applicant AND e.status = 'provided' AND c.{_IS_OPEN}
+    WHERE e.applicant = :applicant AND e.status = 'provided' AND c.{_IS_OPEN} AND {in_scope("c")}
     GROUP BY e.number, c.item ORDER BY e.number LIMIT :max_waiting
 """  # noqa: S608
 _BEGUN: Final = f"""
@@ -104,6 +102,23 @@ def _combine(name: str, **parts: str) -> Prepared:
 _WAITING: Final = {"awaited": _AWAITED, "ready": _READY, "begun": _BEGUN, "unseen": _UNSEEN, "ending": _ENDING}
 _OVERVIEW: Final = _combine("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
 _BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
+
+_HAS_UNSEEN: Final = (
+    "c.number = ANY (ARRAY(SELECT number FROM evidence WHERE applicant = ANY (:companies) AND status = 'provided'))"
+)
+# the planner cannot count the scopes, so the list of companies leads it to the index of applicants
+_OF_COMPANIES: Final = f"""
+    {SCOPES} JOIN cases c ON {in_scopes("c")}
+    WHERE c.applicant = ANY (:companies) AND {_IS_OPEN} AND ({HAS_TASKS} OR {_HAS_UNSEEN})
+"""
+_COMPANY_TASKS: Final = _combine(
+    "company_tasks",
+    awaited=f"""
+        SELECT {_OF_CASE}, NULL AS named, {_HAS_UNSEEN} AS has_unseen FROM {_OF_COMPANIES}
+        ORDER BY c.answer_by, c.number LIMIT :limit
+    """,  # noqa: S608
+    counts=f"SELECT c.applicant, count(*) AS cases FROM {_OF_COMPANIES} GROUP BY c.applicant",  # noqa: S608
+)
 
 _DECLINED: Final = text("SELECT item FROM declined_offers WHERE subject = :subject ORDER BY declined_at DESC, item")
 _DECLINE: Final = text(
@@ -141,6 +156,13 @@ def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str,
 def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, max_done: int) -> Row:
     """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
     return _read(_BY_STATE, session, whose, limits, named_by=named_by, max_done=max_done)
+
+
+def read_company_tasks(session: Session, scopes: Sequence[Scope], limit: int) -> Row:
+    """Return the most urgent cases in which an office waits for one of these companies (`awaited`), and how many such
+    cases each has (`counts`)."""
+    values = {**scopes_values(scopes), "companies": [scope.applicant for scope in scopes], "limit": limit}
+    return dict(_COMPANY_TASKS.execute(session, values).one()._mapping)
 
 
 def _read(statement: Prepared, session: Session, whose: Scope, limits: Limits, **more: Any) -> Row:

@@ -54,7 +54,8 @@ def office(cases_database):
 def test_a_question_stops_no_clock_and_leaves_the_correction(office):
     before = office.case()
     office.question()
-    assert {key for key, value in office.case().items() if value != before.get(key)} == {"sequence", "question"}
+    changed = {key for key, value in office.case().items() if value != before.get(key)}
+    assert changed == {"sequence", "question", "tasks"}
     office.reply()
     assert office.act("claim")["question"] == "answered"
     assert "question" not in office.act("request_correction")

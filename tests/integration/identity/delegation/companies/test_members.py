@@ -31,7 +31,7 @@ from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.openapi_calls import Person, api_document
-from tests.support.identity.companies import NAME, changes_of, confirm, new_owner, new_person, run
+from tests.support.identity.companies import NAME, changes_of, confirm, new_credit_code, new_owner, new_person, run
 from tests.support.identity.oauth_driver import PASSWORD, claims_of, race
 
 pytestmark = pytest.mark.no_retry
@@ -88,6 +88,13 @@ def test_pages_act_for_a_company_which_is_not_listed_as_family(driver, owner):
     for membership in (handler.id, owner.id):
         with pytest.raises(NotFound):
             provide(driver, act_for, secret, membership)
+
+
+def test_a_session_has_all_companies_of_an_accountant_with_the_role(driver):
+    person = signed_in(driver)
+    roles = {confirm(person, new_credit_code()): "representative" for _ in range(21)}
+    session = provide(driver, use_web_session, provide(driver, save_web_session, "web", driver.tokens()))
+    assert {company["id"]: company["role"] for company in session["companies"]} == roles
 
 
 def test_a_session_knows_what_a_filing_learns_about_the_verification(driver):

@@ -191,3 +191,14 @@ def test_qr_codes_of_a_case_are_lazy_loaded_and_not_cached() -> None:
     )
     rpc.answers["cases.get_case"] = CASE
     assert [gateway.get(path).status_code for path in paths] == [404, 404], "nobody else is shown the code"
+
+
+@pytest.mark.parametrize("path", ["/progress", "/kiosk/progress"])
+@pytest.mark.parametrize(
+    ("kind", "due_on", "heading"), [("supply", "2027-01-06", "Please answer by"), ("step", None, "next step is yours")]
+)
+def test_the_page_shows_a_question_beside_another_task(path: str, kind: str, due_on: str | None, heading: str) -> None:
+    tasks = [{"kind": kind, "due_on": due_on}, {"kind": "question", "due_on": None}]
+    client = make_gateway_client(FakeRpc({"cases.get_progress": PROGRESS | {"tasks": tasks}}))
+    page = client.post(path, data={"number": "OH-1", "code": CODE}, headers={"Accept-Language": "en"}).text
+    assert page.index(heading) < page.index("Please answer a question from staff")

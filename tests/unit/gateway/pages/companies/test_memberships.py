@@ -45,12 +45,12 @@ def test_a_link_to_a_case_tells_a_member_what_to_do(count: int, heading: str) ->
     assert f">{heading}</h1>" in page.text
 
 
-@pytest.mark.parametrize("waiting", [{}, ServiceUnavailable("notify")])
+@pytest.mark.parametrize("waiting", [{}, ServiceUnavailable("cases")])
 def test_the_list_says_if_it_cannot_tell_what_waits(waiting: object) -> None:
     membership = {"id": "m-1", "company": "company:1", "name": "好味餐饮", "credit_code": "91511602MA0000001P"}
-    membership |= {"role": "handler", "is_invitation": False}
+    membership |= {"role": "handler", "items": [], "is_invitation": False}
     found = {"memberships": [membership], "is_enabled": True, "has_register": False}
-    _, gateway = signed_in({"identity.list_companies": found, "notify.get_waiting_by_company": waiting})
+    _, gateway = signed_in({"identity.list_companies": found, "cases.get_task_counts": waiting})
     shown = gateway.get("/account/companies", headers={"Accept-Language": "en"}).text
     assert "好味餐饮" in shown
     assert ("We cannot tell right now" in shown) is (waiting != {})

@@ -1,0 +1,72 @@
+"""What waits for the visitor's companies. The session has the memberships, so others pay nothing for it."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from gateway.pages.cases import todo_links
+from gateway.rpc import UnknownMethod
+from gateway.rpc_methods import cases
+from gateway.web.page import Page
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.responses.tasks import CompanyTasks, MemberScope
+
+Memberships = Sequence[Mapping[str, Any]]
+Response = TypeVar("Response")
+
+
+@dataclass(frozen=True, slots=True)
+class CompanyTodos:
+    """`rows` are the most urgent of `count` cases. Each is `named` after its company, and has the `membership`."""
+
+    rows: Sequence[dict[str, Any]] = ()
+    count: int = 0
+    is_unknown: bool = False
+
+
+def list_other_memberships(page: Page) -> Memberships:
+    """Return the companies whose to-dos a page adds to those of its actor. A relative's page has none, and a clerk
+    reads a company's cases only in a visit for it."""
+    if page.acts_for_person or page.channel.name == "visit":
+        return []
+    return [member for member in page.signed_in.memberships if member["company"] != page.actor.subject]
+
+
+async def call_with(memberships: Memberships, call: Callable[..., Awaitable[Response]]) -> Response:
+    """Make an RPC that also returns the tasks of `companies`."""
+    if memberships:
+        # Version skew with 0.5: its `cases` does not know the parameter.
+        with suppress(UnknownMethod):
+            return await call(companies=_to_scopes(memberships))
+    return await call()
+
+
+def describe(memberships: Memberships, tasks: CompanyTasks | None, base: str) -> CompanyTodos:
+    if tasks is None:
+        return CompanyTodos(is_unknown=bool(memberships))
+    by_company = {member["company"]: member for member in memberships}
+    rows = []
+    for todo in todo_links.with_urls(todo_links.one_for_each_case(tasks["waiting"]), base):
+        member = by_company[todo["applicant"]]
+        rows.append(todo | {"named": member["name"], "membership": member["id"]})
+    return CompanyTodos(rows, sum(tasks["counts"].values()))
+
+
+async def count_by_company(page: Page, memberships: Memberships) -> dict[str, int] | None:
+    """Return how many cases wait in each company that has any, or None if that is unknown. A list of companies is of
+    use without the counts."""
+    scopes = _to_scopes(memberships)
+    if not scopes:
+        return {}
+    # Version skew with 0.5: its `cases` does not know the method.
+    with suppress(ServiceUnavailable, UnknownMethod):
+        return await page.call_as_oneself(cases.get_task_counts, scopes)
+    return None
+
+
+def _to_scopes(memberships: Memberships) -> list[MemberScope]:
+    accepted = [member for member in memberships if not member["is_invitation"]]
+    return [MemberScope(company=member["company"], items=member["items"]) for member in accepted]

@@ -1,0 +1,73 @@
+"""Describes tasks for to-do lists, and lists those of all companies to which a person belongs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
+from services.cases.casework.progress import store as progress
+from services.cases.casework.progress.views import missing_names
+from services.cases.core.authorization_sql import Scope
+from services.cases.core.transaction import Transaction
+from services.cases.lists.my_cases import domain, store
+from services.cases.lists.my_cases.store import Row
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.tasks import list_tasks
+
+
+def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[dict[str, Any]]:
+    """Return a to-do for each task of these cases, with what is `missing` or the name of the `step`."""
+    requests = progress.list_requests(tx.session, [row["number"] for row in rows if row["answer_by"]])
+    todos = []
+    for row in rows:
+        case = store.case_of(row)
+        item = tx.item(case.item, case.item_version)
+        for task in list_tasks(case):
+            todo = _describe(tx, row, task["kind"], task["due_on"])
+            if task["kind"] == STEP:
+                todo["step"] = item.awaited_name(case.step, case.status)
+            elif task["kind"] in (CORRECT, SUPPLY):
+                todo["missing"] = missing_names(case, item.description, requests.get(case.number, []))
+            todos.append(todo)
+    return todos
+
+
+def load_company_tasks(tx: Transaction, companies: Sequence[MemberScope], limit: int) -> CompanyTasks:
+    """Return what waits for the person's companies, with the to-dos of at most `limit` cases.
+
+    The gateway has `companies` from `identity`, as it has the actor. Raise `NotPermitted` for third-party clients, and
+    if an account is not a company's.
+    """
+    is_own_page = tx.actor.client in OWN_CLIENTS and not roles.is_api_client(tx.actor)
+    if not is_own_page or not all(is_company(member["company"]) for member in companies):
+        raise NotPermitted("get_company_tasks")
+    found = store.read_company_tasks(tx.session, [_to_scope(member) for member in companies], limit)
+    todos = describe_tasks(tx, found["awaited"])
+    todos += [_describe(tx, row, domain.EVIDENCE, None) for row in found["awaited"] if row["has_unseen"]]
+    return {"waiting": domain.in_order(todos), "counts": {row["applicant"]: row["cases"] for row in found["counts"]}}
+
+
+def get_task_counts(tx: Transaction, companies: Sequence[MemberScope]) -> dict[str, int]:
+    """Map the person's companies to the number of cases that wait for them. Those without any are left out."""
+    return load_company_tasks(tx, companies, limit=0)["counts"]
+
+
+def _to_scope(member: MemberScope) -> Scope:
+    if not member["items"]:
+        return Scope(member["company"])
+    return Scope(member["company"], Mandate(items=tuple(member["items"])))
+
+
+def _describe(tx: Transaction, row: Row, kind: str, due_on: str | None) -> dict[str, Any]:
+    return {
+        "kind": kind,
+        "number": row["number"],
+        "applicant": row["applicant"],
+        "item": row["item"],
+        "item_name": tx.catalogue.name_of(row["item"]),
+        "named": row["named"],
+        "on": due_on,
+    }
