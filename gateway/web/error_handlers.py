@@ -31,9 +31,9 @@ from gateway.problems import (
     catalogue_for,
 )
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import identity
 from gateway.web import form_recovery
 from gateway.web.kiosk_redirects import sign_in_for
+from gateway.web.link_owners import Principal, list_principals
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
 from onehall.contracts.errors import (
@@ -92,11 +92,13 @@ def error_response(
     problem: Problem,
     headers: dict[str, str] | None = None,
     page: Page | None = None,
-    principals: Sequence[dict[str, str]] = (),
+    principals: Sequence[Principal] = (),
     **extensions: Any,
 ) -> Response:
     if not wants_page(request):
         return problems.respond(problem, catalogue_for(request), headers, **extensions)
+    if page and principals and principals[0].is_owner:
+        return page.render("shared/errors/open_for_owner.html", status=problem.status, owner=principals[0])
     switch_account_url = _switch_account_url(page)
     # the page does not ask who the visitor is: that takes an RPC, and this RPC may be what has failed
     page = page or _known_staff_page(request) or Page(request, None)
@@ -121,37 +123,6 @@ def _switch_account_url(page: Page | None) -> str:
     if page is None or not page.channel.is_own_device:
         return ""
     return f"{page.channel.start}?next={quote(local_path(page_of(page.request)), safe='')}&fresh=true"
-
-
-async def _principals(page: Page | None) -> list[dict[str, str]]:
-    """Return the people and companies for whom the visitor could open this: each one's `name`, and the URL that begins
-    to act for them. A guardian gets the mails about a child's case, but sees it only while acting for the child.
-
-    The list does not depend on whether the case exists.
-    """
-    if page is None or page.visitor is None or not page.channel.is_own_device or page.request.method != "GET":
-        return []
-    path = page.request.url.path
-    base = page.channel.base
-    if not path.removeprefix(base).startswith(("/cases/", "/drafts/", "/certificates/", "/messages/")):
-        return []
-    in_use, back = page.cookies.read(page.request, ACTING_COOKIES[page.channel.name]), quote(path, safe="")
-    companies = [
-        {"name": each["name"], "address": f"{base}/account/companies/{each['id']}/act?next={back}", "kind": "company"}
-        for each in page.visitor.memberships
-        if each["id"] != in_use
-    ]
-    if not path.startswith("/cases/"):
-        return companies
-    try:
-        received = (await page.call_as_oneself(identity.list_mandates))["received"]
-    except (ServiceError, InternalError):
-        return companies
-    return companies + [
-        {"name": each["name"], "address": f"/account/mandates/{each['id']}/act?next={back}"}
-        for each in received
-        if each["status"] == "live" and each["id"] != in_use and each["number"] in (None, path.split("/")[2])
-    ]
 
 
 async def _page_of_visitor(request: Request) -> Page | None:
@@ -205,8 +176,10 @@ async def on_error(request: Request, error: Exception) -> Response:
         if request.method == "GET" and len(error.args) > 2:
             # somebody went back in their browser after filing, or opened an old link
             return RedirectResponse(f"{channel.base}/{_FILED[error.args[2]]}/{error.args[3]}", 303)
-        # the draft was deleted or filed while somebody typed, most often on another device: the page says where to look
         page = await _page_of_visitor(request)
+        if principals := await list_principals(page):
+            return error_response(request, PROBLEM_OF_ERROR[NotFound], None, page, principals)
+        # the draft was deleted or filed while somebody typed, most often on another device: the page says where to look
         return (page or Page(request, None)).render(
             "shared/errors/draft_gone.html", status=404, others=_switch_account_url(page)
         )
@@ -221,7 +194,7 @@ async def on_error(request: Request, error: Exception) -> Response:
     extensions = problems.extensions_of(error, catalogue_for(request))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
     return error_response(
-        request, problem, problems.headers_of(error, problem), page, await _principals(page), **extensions
+        request, problem, problems.headers_of(error, problem), page, await list_principals(page), **extensions
     )
 
 
@@ -286,7 +259,7 @@ async def on_http_error(request: Request, error: Exception) -> Response:
         # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
-    return error_response(request, problem, headers, page, await _principals(page))
+    return error_response(request, problem, headers, page, await list_principals(page))
 
 
 def _corrected_url(request: Request) -> str | None:

@@ -177,6 +177,15 @@ class Page:
         return self.acting is not None and not self.acting.actor.is_company
 
     @property
+    def linked_membership(self) -> dict[str, Any] | None:
+        """The visitor's membership in the company that the URL names, unless they act for it already. A message's link
+        to a list names the company, because the list would otherwise open as the visitor's own."""
+        company = self.request.query_params.get("for-company")
+        if not company or self.visitor is None or not self.channel.is_own_device or company == self.actor.subject:
+            return None
+        return next((member for member in self.visitor.memberships if member["company"] == company), None)
+
+    @property
     def holder(self) -> Actor:
         """Whose certificates are shown: the company's while the visitor acts for one, or else their own."""
         oneself = self.signed_in.actor
@@ -419,6 +428,9 @@ async def get_page(request: Request) -> Page:
     # the error page uses it
     request.state.page = page
     if request.method == "GET":
+        if page.linked_membership:
+            # the error page offers to switch to the company
+            raise NotFound("page")
         page.unsent = form_recovery.sent_back(request, page.visitor.actor if page.visitor else None)
         if page.unsent is None and page.visitor is not None and page.channel is not KIOSK_CHANNEL:
             page.unsent = await form_recovery.find(request, page.visitor.actor)

@@ -79,7 +79,7 @@ async def claim_company(page: ThisPage) -> Response:
 
 @router.post("/stop")
 async def stop_acting_for_company(page: ThisPage) -> Response:
-    response = RedirectResponse(f"{page.channel.base}/", 303)
+    response = RedirectResponse(local_path(page.request.query_params.get("next") or f"{page.channel.base}/"), 303)
     page.cookies.delete(response, ACTING_COOKIES[page.channel.name])
     return response
 

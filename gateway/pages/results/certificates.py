@@ -53,6 +53,9 @@ def tone_of(department: str) -> int:
 
 @router.get("/{number:code}")
 async def show_certificate(page: ThisPage, number: str) -> Response:
+    if page.holder.mandate:
+        # a handler for some services finds the certificate with its case
+        return RedirectResponse(f"{page.channel.base}/cases/{number.partition('-')[0]}", 303)
     return await _show(page, number)
 
 

@@ -10,6 +10,7 @@ from services.cases.core import beneficiary_name
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.handling.notes import index_notes
 from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, worklist
+from services.cases.lists.my_cases import link_owner
 from services.cases.lists.my_cases.service import OverviewEntrypoints
 
 _NOTES_BATCH_SIZE = 500
@@ -18,6 +19,7 @@ _NOTES_BATCH_SIZE = 500
 class ListEntrypoints(OverviewEntrypoints):
     get_named = rpc_in_transaction(beneficiary_name.list_named)
     get_called = rpc_in_transaction(beneficiary_name.list_called)
+    get_link_owner = rpc_in_transaction(link_owner.get_link_owner)
     list_cases = rpc_in_transaction(queries.list_cases)
     list_case_rows = rpc_in_transaction(export.list_rows)
     get_end_of_case_rows = rpc_in_transaction(export.get_end)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from itertools import groupby
 from typing import Any, Final
@@ -10,7 +10,7 @@ from typing import Any, Final
 from chassis.db import job_scheduler
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.regions import area_of, is_within
 from services.rating import access_log
@@ -34,6 +34,21 @@ SHOWN: Final = (tickets.ALL, tickets.MINE)
 COUNTED_DAYS: Final = 365
 MAX_SEARCH: Final = 200
 MAX_IDS: Final = 500
+
+
+def get_message_owner(tx: Transaction, message_id: str, companies: Mapping[str, Sequence[str]]) -> str | None:
+    """Return the writer of a message if it is the actor or one of their companies. This gives no access.
+
+    `companies` come from the actor's session, each with the items to which the membership is limited, if any.
+    """
+    ticket = ticket_store.load(tx.session, message_id) if is_name(message_id) else None
+    if ticket is None or ticket.kind != MESSAGE or ticket.asker is None:
+        return None
+    reader = tx.actor
+    if ticket.asker in companies:
+        items = tuple(companies[ticket.asker])
+        reader = Actor(ticket.asker, reader.client, act=reader.subject, mandate=Mandate(items=items) if items else None)
+    return ticket.asker if ASKER in parties_of(reader, ticket) else None
 
 
 def get_message(tx: Transaction, message_id: str) -> dict[str, Any]:

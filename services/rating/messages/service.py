@@ -24,6 +24,7 @@ class MessageEntrypoints(RatingBase):
     # "standing": the current status
     list_message_standing = rpc_in_transaction(queries.list_statuses)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)
+    get_message_owner = rpc_in_transaction(queries.get_message_owner)
     list_answers = rpc_in_transaction(queries.list_answers)
     list_written = rpc_in_transaction(queries.list_written)
     list_department_messages = rpc_in_transaction(queries.list_department_messages)

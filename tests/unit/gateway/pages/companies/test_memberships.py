@@ -5,7 +5,7 @@ import pytest
 from onehall.contracts.actors import MANDATE
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable
 from tests.support.gateway.fakes import make_token
-from tests.support.gateway.sessions import acting, acting_for, signed_in, web_session
+from tests.support.gateway.sessions import acting, acting_for, signed_in
 
 LIMIT = [{"type": MANDATE, "items": ["food", "signs"]}]
 
@@ -33,16 +33,6 @@ def test_a_handler_of_other_services_learns_whom_to_ask() -> None:
     assert page.status_code == 403
     assert "only named services for 好味餐饮" in page.text
     assert "fresh=true" not in page.text
-
-
-@pytest.mark.parametrize(("count", "heading"), [(1, "Choose for whom to open this"), (0, "Not found")])
-def test_a_link_to_a_case_tells_a_member_what_to_do(count: int, heading: str) -> None:
-    session = web_session() | {"companies": [{"id": "m-1", "name": "好味餐饮", "is_invitation": False}] * count}
-    answers = {"cases.get_case_file": NotFound("case"), "identity.list_mandates": {"received": []}}
-    _, client = signed_in({"identity.get_web_session": session, **answers})
-    page = client.get("/cases/1", headers={"Accept": "text/html", "Accept-Language": "en"})
-    assert page.status_code == 404
-    assert f">{heading}</h1>" in page.text
 
 
 @pytest.mark.parametrize("waiting", [{}, ServiceUnavailable("cases")])

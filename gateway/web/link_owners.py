@@ -1,0 +1,95 @@
+"""Finds for whom a visitor can open a link that does not open as they act now.
+
+Switching takes a press (a POST), because a link alone must not change in whose name the visitor files.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+from urllib.parse import quote
+
+from gateway.rpc.calls import InternalError
+from gateway.rpc_methods import cases, identity, rating
+from gateway.web.page import Page
+from onehall.contracts.errors import ServiceError
+
+_KINDS: Final = {
+    "cases": "case",
+    "certificates": "case",
+    "joint": "joint case",
+    "drafts": "draft",
+    "bookings": "booking",
+    "documents": "attachment",
+    "messages": "message",
+}
+"""What the second segment of a path names, by the first one."""
+
+
+@dataclass(frozen=True, slots=True)
+class Principal:
+    """A person or company. A POST to `url` begins to act for them, and leads back to the link."""
+
+    name: str
+    url: str
+    is_owner: bool = False
+    """Whether the link is known to be theirs."""
+
+
+async def list_principals(page: Page | None) -> list[Principal]:
+    """Return the link's owner if it is one of the visitor's companies, or the visitor. Otherwise return the people for
+    whom they may act. Neither reveals that anybody else's case exists."""
+    if page is None or page.visitor is None or not page.channel.is_own_device or page.request.method != "GET":
+        return []
+    if linked := page.linked_membership:
+        return [_company(page, linked, is_owner=True)]
+    section, _, rest = page.request.url.path.removeprefix(f"{page.channel.base}/").partition("/")
+    key = rest.partition("/")[0]
+    if section not in _KINDS or not key:
+        return []
+    if section == "certificates":
+        key = key.partition("-")[0]
+    if page.visitor.memberships and (found := await _list_owners(page, _KINDS[section], key)):
+        return found
+    if section in ("cases", "joint") and not page.channel.base:
+        return await _list_people(page, key)
+    return []
+
+
+async def _list_owners(page: Page, kind: str, key: str) -> list[Principal]:
+    visitor = page.signed_in
+    others = [member for member in visitor.memberships if member["company"] != page.actor.subject]
+    companies = {member["company"]: member["items"] for member in others}
+    try:
+        if kind == "message":
+            owner = await page.call_as_oneself(rating.get_message_owner, key, companies)
+        else:
+            owner = await page.call_as_oneself(cases.get_link_owner, kind, key, companies)
+    except (ServiceError, InternalError):
+        # this runs in an error handler, which must not fail: without the answer, the visitor has to choose
+        return [_company(page, member, is_owner=False) for member in others]
+    if page.acting and owner == visitor.actor.subject:
+        return [Principal(visitor.name, _url(page, "companies/stop"), is_owner=True)]
+    return [_company(page, member, is_owner=True) for member in others if member["company"] == owner]
+
+
+async def _list_people(page: Page, number: str) -> list[Principal]:
+    """A guardian gets the mails about a child's case, but sees it only while acting for the child."""
+    try:
+        received = (await page.call_as_oneself(identity.list_mandates))["received"]
+    except (ServiceError, InternalError):
+        return []
+    in_use = page.acting.mandate if page.acting else None
+    return [
+        Principal(mandate["name"], _url(page, f"mandates/{mandate['id']}/act"))
+        for mandate in received
+        if mandate["status"] == "live" and mandate["id"] != in_use and mandate["number"] in (None, number)
+    ]
+
+
+def _company(page: Page, membership: dict[str, Any], *, is_owner: bool) -> Principal:
+    return Principal(membership["name"], _url(page, f"companies/{membership['id']}/act"), is_owner)
+
+
+def _url(page: Page, action: str) -> str:
+    return f"{page.channel.base}/account/{action}?next={quote(page.path_and_query, safe='')}"

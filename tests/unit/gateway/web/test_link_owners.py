@@ -1,0 +1,90 @@
+"""A link to something of a company opens for a member of eight companies after one press."""
+
+import re
+from html import unescape
+
+import pytest
+
+from gateway.rpc.calls import UnknownMethod
+from onehall.contracts.actors import MANDATE
+from onehall.contracts.errors import NotFound
+from tests.support.gateway.fakes import make_token
+from tests.support.gateway.sessions import acting, signed_in, web_session
+
+PAGE = {"Accept": "text/html", "Accept-Language": "en"}
+COMPANIES = [
+    {"id": f"m-{n}", "company": f"company:{n}", "name": f"第{n}公司", "items": [], "is_invitation": n == 0}
+    for n in range(9)
+]
+
+
+def answers(owner, **claims):
+    token = make_token(sub="company:7", client_id="web", act={"sub": "sub-1"}, **claims)
+    reads = ("case_file", "joint_case", "booking", "certificate", "encounters", "attachment")
+    return {f"cases.get_{read}": NotFound(read) for read in reads} | {
+        "cases.get_draft": NotFound("draft", "k"),
+        "rating.get_message": NotFound("message"),
+        "cases.get_link_owner": owner,
+        "rating.get_message_owner": owner,
+        "identity.get_web_session": web_session() | {"companies": COMPANIES},
+        "identity.list_mandates": {"received": []},
+        "identity.get_company": {"own": {"needs_review": False}},
+        "identity.get_acting": {"access_token": token, "name": "第7公司", "item": None, "number": None},
+    }
+
+
+def presses(page):
+    return [unescape(url) for url in re.findall(r'action="([^"]*/(?:act|stop)\?next=[^"]*)"', page.text)]
+
+
+@pytest.mark.parametrize(
+    ("link", "lookup"),
+    [
+        ("/cases/1", ("case", "1")),
+        ("/cases/1/rating?score=5", ("case", "1")),
+        ("/certificates/1-2", ("case", "1")),
+        ("/joint/1", ("joint case", "1")),
+        ("/drafts/k/check", ("draft", "k")),
+        ("/bookings/k", ("booking", "k")),
+        ("/documents/k", ("attachment", "k")),
+        ("/messages/k", ("k",)),
+    ],
+)
+def test_only_the_owning_company_is_offered(link, lookup):
+    rpc, gateway = signed_in(answers("company:7"))
+    page = gateway.get(link, headers=PAGE)
+    assert "This belongs to 第7公司" in page.text
+    (asked,) = (arguments for name, arguments, _ in rpc.calls if name.endswith("_owner"))
+    assert tuple(asked) == (*lookup, {f"company:{n}": [] for n in range(1, 9)})
+    assert not rpc.of("identity.list_mandates")
+    (press,) = presses(page)
+    assert press.startswith("/account/companies/m-7/act")
+    assert gateway.post(press).headers["location"] == link
+
+
+@pytest.mark.parametrize(("owner", "count"), [(None, 0), (UnknownMethod("cases.get_link_owner"), 8)])
+def test_a_member_chooses_only_if_the_lookup_fails(owner, count):
+    _, gateway = signed_in(answers(owner))
+    page = gateway.get("/cases/1", headers=PAGE)
+    assert ">Not found</h1>" in page.text
+    assert len(presses(page)) == count
+
+
+def test_a_members_own_link_leads_back_to_themselves():
+    _, gateway = acting(answers("sub-1"))
+    assert presses(gateway.get("/cases/1", headers=PAGE)) == ["/account/companies/stop?next=%2Fcases%2F1"]
+    assert gateway.post("/account/companies/stop?next=%2Fcases%2F1").headers["location"] == "/cases/1"
+    assert gateway.post("/account/companies/stop?next=//other.example/").headers["location"] == "/"
+
+
+def test_a_link_to_a_list_opens_the_list_of_the_company_that_it_names():
+    rpc, gateway = signed_in(answers(None) | {"cases.get_own_bookings": []})
+    assert gateway.get("/bookings?for-company=company:0", headers=PAGE).status_code == 200, "only invited"
+    (press,) = presses(gateway.get("/bookings?for-company=company:7", headers=PAGE))
+    assert gateway.get(gateway.post(press).headers["location"], headers=PAGE).status_code == 200
+    assert [actor.subject for name, _, actor in rpc.calls if name == "cases.get_own_bookings"] == ["sub-1", "company:7"]
+
+
+def test_a_handler_of_named_services_gets_a_certificate_with_its_case():
+    _, gateway = acting(answers(None, authorization_details=[{"type": MANDATE, "items": ["food"]}]))
+    assert gateway.get("/certificates/1-2").headers["location"] == "/cases/1"
