@@ -534,6 +534,11 @@ CREATE TABLE rated_anonymously (
     mark text NOT NULL
 );
 
+CREATE TABLE rated_parts (
+    number text NOT NULL,
+    joint_item text NOT NULL
+);
+
 CREATE TABLE rating_marks (
     id text NOT NULL,
     kind text NOT NULL,
@@ -700,7 +705,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0024');
+INSERT INTO alembic_version VALUES ('0025');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -799,6 +804,9 @@ ALTER TABLE ONLY rate_limits
 
 ALTER TABLE ONLY rated_anonymously
     ADD CONSTRAINT rated_anonymously_pkey PRIMARY KEY (mark);
+
+ALTER TABLE ONLY rated_parts
+    ADD CONSTRAINT rated_parts_pkey PRIMARY KEY (number);
 
 ALTER TABLE ONLY rating_marks
     ADD CONSTRAINT rating_marks_pkey PRIMARY KEY (id);
