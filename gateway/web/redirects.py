@@ -13,6 +13,7 @@ LOCAL_PATHS = (
         "/cases",
         "/joint",
         "/drafts",
+        "/bookings",
         "/documents/",
         "/inbox",
         "/messages",

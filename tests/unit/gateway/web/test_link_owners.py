@@ -14,6 +14,7 @@ from tests.support.gateway.sessions import acting, signed_in, web_session
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
 COMPANIES = [
     {"id": f"m-{n}", "company": f"company:{n}", "name": f"第{n}公司", "items": [], "is_invitation": n == 0}
+    | {"needs_review": False, "role": "handler"}
     for n in range(9)
 ]
 
