@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Relation, Target, relation
 from onehall.contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
 from services.rating.rating_record import GOOD
@@ -91,16 +92,19 @@ def require_comment(comment: object) -> str | None:
     return typed.text(comment) or None
 
 
-def may_see(actor: Actor, department: str, region: str, applicant: str) -> bool:
+def may_see(actor: Actor, department: str, region: str, case: Target) -> bool:
     """Return whether the actor may see the rating of a case. This is so for its author, every clerk, and the competent
-    officers and API clients."""
+    officers and API clients. Staff with a conflict of interest see none."""
     if actor.subject == actor.client:
         return is_competent(actor, department, region) and actor.has_scope("cases")
+    related = relation(actor, case)
     # opinions are personal, so nobody who acts for the author may read them; that includes the clerk at a counter,
     # because people would otherwise have to think of their next visit before they rate
     if actor.is_for_another:
-        return actor.speaks_for_applicant and actor.subject == applicant and actor.mandate is None
-    if actor.subject == applicant or actor.has_role("clerk"):
+        return actor.speaks_for_applicant and related is Relation.APPLICANT
+    if related is not Relation.NONE:
+        return related is Relation.APPLICANT
+    if actor.has_role("clerk"):
         return True
     return actor.has_role("officer") and is_competent(actor, department, region)
 

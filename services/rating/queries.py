@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any, Final
 
+from sqlalchemy import Row
+
+from onehall.contracts.authorization import Target
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from services.rating import access_log, domain, store
+from services.rating import access_log, domain, rated_parts, store
 from services.rating.encounters import store as encounters
 from services.rating.encounters.anonymous_queries import may_read_rating
 from services.rating.encounters.views import named_view
 from services.rating.feedback_tickets import store as ticket_store
-from services.rating.feedback_tickets.domain import parties_of
+from services.rating.feedback_tickets.domain import RECTIFICATION, parties_of
 from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
@@ -24,9 +26,7 @@ MAX_NUMBERS: Final = 100
 
 def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
-    is_covered = rating and tx.actor.is_company and tx.actor.mandate and tx.actor.mandate.covers(rating.item or "")
-    reader = replace(tx.actor, mandate=None) if is_covered else tx.actor
-    if rating is None or not domain.may_see(reader, rating.department, rating.region, rating.applicant):
+    if rating is None or not _may_see(tx, rating):
         raise NotFound("rating", number)
     access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
@@ -35,6 +35,11 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
         "rectification": find_of_case(tx.session, number),
     }
     return shown | {name: value for name, value in more.items() if value}
+
+
+def _may_see(tx: Transaction, case: Row[Any]) -> bool:
+    target = Target(case.applicant, case.item, joint_item=rated_parts.load_joint_item(tx, case.number))
+    return domain.may_see(tx.actor, case.department, case.region, target)
 
 
 def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str, Any]]:
@@ -49,8 +54,7 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
     if len(numbers) > MAX_NUMBERS:
         raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MAX_NUMBERS)])
     named = [number for number in numbers if domain.is_name(number)]
-    items = list(tx.actor.mandate.all_items) if tx.actor.mandate else None
-    ratings = encounters.list_own(tx.session, tx.actor.subject, named, items)
+    ratings = encounters.list_own(tx.session, tx.actor, named)
     pictures = list_of_opinions(tx.session, [rating.id for rating in ratings])
     found: dict[str, dict[str, Any]] = {}
     for rating in ratings:
@@ -77,14 +81,15 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
     the access log, as if they had read the text."""
     known = ticket_store.load(tx.session, owner_id)
     if known is not None:
-        if not parties_of(tx.actor, known):
+        joint_item = rated_parts.load_joint_item(tx, known.number) if known.kind == RECTIFICATION else None
+        if not parties_of(tx.actor, known, joint_item):
             return False
         access_log.log_ticket_access(tx, known)
         return True
     case = encounters.get_rated_case(tx.session, owner_id)
     if case is None:
         return may_read_rating(tx.session, tx.actor, owner_id)
-    if not domain.may_see(tx.actor, case.department, case.region, case.applicant):
+    if not _may_see(tx, case):
         return False
     access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region)
     return True

@@ -39,7 +39,10 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
     """Rate the closing of a case. It takes the same members as the rating of an encounter."""
     if opinion.model_fields_set <= RatingGiving.model_fields.keys():
         # clients written for release 0.1 send only these members, and expect the responses of that release
-        case = await services.by(actor).call(cases.get_case, number)
+        case = dict(await services.by(actor).call(cases.get_case, number))
+        if actor.is_company and case["joint"]:
+            # Version skew with 0.5: its `cases` sends no `joint_item`.
+            case["joint_item"] = (await services.by(actor).call(cases.get_encounters, number)).get("joint_item")
         saved = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
         return JSONResponse(saved, status_code=201)
     try:

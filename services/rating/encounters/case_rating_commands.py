@@ -15,7 +15,7 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated
 from onehall.contracts.events import CaseClosed, CaseEvent, CaseReopened, RatingGiven, RatingInvited, RatingReminded
-from services.rating import default_ratings, domain, store
+from services.rating import default_ratings, domain, rated_parts, store
 from services.rating.domain import RatedCase
 from services.rating.encounters import pending_anonymous_ratings
 from services.rating.encounters import store as encounters
@@ -78,6 +78,7 @@ def rate_case(tx: Transaction, case: Mapping[str, Any], score: object, comment: 
     given, text = domain.require_score(score), domain.require_comment(comment)
     save_closing(tx, rated, given, text)
     encounter, hall = encounters.mark_closing(tx.session, rated.number)
+    rated_parts.save(tx, case)
     opinion = named_opinion(tx, rated, RatingContent(given, text))
     follow(tx, replace(opinion, encounter=encounter, hall=hall))
     default_ratings.take_back(tx, rated.number)

@@ -21,7 +21,7 @@ from onehall.contracts.events import (
     EncounterRatingChanged,
     RatingChanged,
 )
-from services.rating import default_ratings
+from services.rating import default_ratings, rated_parts
 from services.rating.domain import RatedCase
 from services.rating.encounters import domain, pending_anonymous_ratings, store
 from services.rating.encounters.anonymous_commands import change_anonymous, rate_anonymously
@@ -80,6 +80,7 @@ def rate_encounter(
     if is_anonymous:
         return rate_anonymously(tx, encounter, content, rater, origin, pictures)
     _save(tx, encounter, content)
+    rated_parts.save(tx, shown)
     opinion = replace(_opinion(tx, encounter, content), pictures=pictures)
     mark(tx, opinion, find_pressure(tx, opinion, origin))
     followed = follow(tx, opinion)

@@ -9,6 +9,7 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
+from onehall.contracts.authorization import Target
 from onehall.contracts.errors import NotPermitted
 from services.rating import access_log
 from services.rating.domain import may_see
@@ -41,7 +42,8 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     actor, number, applicant = tx.actor, shown["number"], shown["applicant"]
     is_own = not shown["is_by_code"] and actor.subject == applicant and actor.speaks_for_applicant
     may_see_ratings = is_own or (
-        not shown["is_by_code"] and may_see(actor, shown["department"], shown["region"], applicant)
+        not shown["is_by_code"]
+        and may_see(actor, shown["department"], shown["region"], Target(applicant, shown["item"]))
     )
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:

@@ -14,6 +14,8 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.encounters import CLOSING
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.rating_content import RatingContent
@@ -93,24 +95,21 @@ _LIST = text(
     ORDER BY number, encounter
     """  # noqa: S608 - the names are our own
 )
-_COVERED: Final = "(CAST(:items AS text[]) IS NULL OR item = ANY (:items))"
 _OWN = text(
     f"""
-    SELECT number, encounter, {_SHOWN} FROM encounter_ratings
-    WHERE number = ANY (:numbers) AND EXISTS (
-        SELECT FROM encounters
-        WHERE number = encounter_ratings.number AND sequence = encounter AND applicant = :applicant AND {_COVERED}
-    )
-    UNION ALL SELECT number, NULL, {_SHOWN} FROM ratings
-    WHERE number = ANY (:numbers) AND applicant = :applicant AND score IS NOT NULL AND {_COVERED}
+    SELECT number, encounter, {_SHOWN}, item, joint_item FROM encounter_ratings
+    JOIN (SELECT number, sequence AS encounter, item, applicant FROM encounters) AS served USING (number, encounter)
+    LEFT JOIN rated_parts USING (number) WHERE number = ANY (:numbers) AND applicant = :applicant
+    UNION ALL SELECT number, NULL, {_SHOWN}, item, joint_item FROM ratings LEFT JOIN rated_parts USING (number)
+    WHERE number = ANY (:numbers) AND applicant = :applicant AND score IS NOT NULL
     ORDER BY number, encounter
     """  # noqa: S608 - the names are our own
 )
 _RATED_CASE = text(
     """
-    SELECT number, department, region, applicant FROM ratings WHERE number = :rating AND score IS NOT NULL
+    SELECT number, item, department, region, applicant FROM ratings WHERE number = :rating AND score IS NOT NULL
     UNION ALL
-    SELECT number, department, region, applicant FROM encounters JOIN encounter_ratings USING (number)
+    SELECT number, item, department, region, applicant FROM encounters JOIN encounter_ratings USING (number)
     WHERE number = :number AND encounter = :encounter AND encounters.sequence = encounter
     """
 )
@@ -205,14 +204,18 @@ def change_applicant(session: Session, number: str, previous: str, applicant: st
         session.execute(statement, {"number": number, "former": previous, "applicant": applicant})
 
 
-def list_own(session: Session, applicant: str, numbers: list[str], items: list[str] | None = None) -> list[Rating]:
-    """List the ratings that somebody gave to their own cases, perhaps only for some `items`."""
-    rows = session.execute(_OWN, {"applicant": applicant, "numbers": numbers, "items": items})
-    return [_rating(row.number, row.encounter, row) for row in rows]
+def list_own(session: Session, actor: Actor, numbers: list[str]) -> list[Rating]:
+    """List the ratings that the applicant gave to these cases, as far as the actor's mandate covers them."""
+    rows = session.execute(_OWN, {"applicant": actor.subject, "numbers": numbers})
+    return [
+        _rating(row.number, row.encounter, row)
+        for row in rows
+        if is_applicant(actor, Target(actor.subject, row.item, joint_item=row.joint_item))
+    ]
 
 
 def get_rated_case(session: Session, rating: str) -> Row[Any] | None:
-    """Return the case of a rating that was given under a name, with its `number`, `department`, `region` and
+    """Return the case of a rating that was given under a name, with its `number`, `item`, `department`, `region` and
     `applicant`. Return None if there is no such rating."""
     number, _, encounter = rating.rpartition("-")
     sequence = int(encounter) if encounter.isdecimal() and len(encounter) < _MAX_DIGITS else None

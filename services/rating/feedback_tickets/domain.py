@@ -14,6 +14,7 @@ from typing import Final
 
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Relation, Target, relation
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.regions import is_competent
 
@@ -127,18 +128,20 @@ class Step:
     keeps_limit: bool = False
 
 
-def parties_of(actor: Actor, ticket: Ticket) -> frozenset[str]:
+def parties_of(actor: Actor, ticket: Ticket, joint_item: str | None = None) -> frozenset[str]:
     """Return the roles that an actor has in a message or rectification, such as `DEPARTMENT` or `ASKER`.
 
     Somebody who acts for the person who asked has none, because opinions are personal. If staff have written the
-    message or given the rating themselves, they have only the role `ASKER`.
+    message or given the rating themselves, they have only the role `ASKER`. `joint_item` is the bundle of the rated
+    case (`rated_parts`).
     """
     if not actor.speaks_for_applicant or not actor.subject or actor.subject == actor.client:
         return frozenset()
-    if (actor.mandate and not actor.mandate.covers(ticket.item or "")) or ticket.asker in actor.represents:
-        return frozenset()
-    if ticket.asker == actor.subject:
+    related = relation(actor, Target(ticket.asker or "", ticket.item or "", joint_item=joint_item))
+    if related is Relation.APPLICANT:
         return frozenset({ASKER})
+    if related is not Relation.NONE:
+        return frozenset()
     found = set()
     if actor.has_role("officer"):
         if is_competent(actor, ticket.department, ticket.region):

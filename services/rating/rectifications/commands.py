@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from chassis.db.job_scheduler import Due
 from onehall.contracts.errors import ActionNotAllowed, NotFound
+from services.rating import rated_parts
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets.domain import (
     ASKED,
@@ -35,7 +36,7 @@ def act(
     """Take a step in a rectification after a bad rating, for staff or for a citizen who is signed in. `revision` is the
     last entry that they have read."""
     ticket = tickets.lock(tx, RECTIFICATION, rectification)
-    parties = parties_of(tx.actor, ticket)
+    parties = parties_of(tx.actor, ticket, rated_parts.load_joint_item(tx, ticket.number))
     if not parties or (parties == {ASKER} and not domain.is_begun(ticket)):
         raise NotFound(RECTIFICATION, ticket.id)
     return _act(tx, ticket, parties, action, note, decision, revision)

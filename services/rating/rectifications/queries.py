@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.domain.working_days import add_days
 from onehall.contracts.errors import NotFound
-from services.rating import access_log
+from services.rating import access_log, rated_parts
 from services.rating import domain as ratings
 from services.rating.feedback_tickets import queries as tickets
 from services.rating.feedback_tickets import staff_names
@@ -45,7 +45,7 @@ def get_rectification(tx: Transaction, rectification: str) -> dict[str, Any]:
     ticket = ticket_store.load(tx.session, rectification) if ratings.is_name(rectification) else None
     if ticket is None or ticket.kind != RECTIFICATION:
         raise NotFound(RECTIFICATION, str(rectification)[:64])
-    parties = parties_of(tx.actor, ticket)
+    parties = parties_of(tx.actor, ticket, rated_parts.load_joint_item(tx, ticket.number))
     if parties == {ASKER} and domain.is_begun(ticket):
         return _for_rater(tx, ticket)
     if not parties or ASKER in parties:

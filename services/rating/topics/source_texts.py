@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
+from onehall.contracts.authorization import Target
 from onehall.contracts.regions import is_competent
 from services.rating import access_log
 from services.rating.domain import may_see
@@ -47,7 +48,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
         row
         for row in tx.session.execute(_RATINGS, {"ids": list(ids), "numbers": numbers})
         if is_competent(tx.actor, row.department, row.region)
-        and (row.applicant is None or may_see(tx.actor, row.department, row.region, row.applicant))
+        and (row.applicant is None or may_see(tx.actor, row.department, row.region, Target(row.applicant, row.item)))
     ]
     access_log.log_ratings_access(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])
     return {

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.authorization import Target
 from onehall.contracts.errors import NotPermitted
 from services.rating.domain import may_see
 from services.rating.encounters.domain import require_rater
@@ -19,8 +20,8 @@ def rate(actor):
 
 def test_a_member_rates_and_writes_as_the_company():
     assert rate(MEMBER) == require_writer(MEMBER) == "company:1"
-    assert may_see(MEMBER, "tax", "511602", "company:1")
-    assert not may_see(MEMBER, "tax", "511602", "company:2")
+    assert may_see(MEMBER, "tax", "511602", Target("company:1", "food"))
+    assert not may_see(MEMBER, "tax", "511602", Target("company:2", "food"))
 
 
 @pytest.mark.parametrize("act", [rate, require_writer])

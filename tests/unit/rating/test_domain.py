@@ -1,6 +1,7 @@
 import pytest
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.authorization import Target
 from onehall.contracts.errors import CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from services.rating import domain
 
@@ -90,7 +91,7 @@ def test_invalid_comment_is_rejected(comment):
     ],
 )
 def test_may_see(actor, sees):
-    assert domain.may_see(actor, "civil-affairs", "511602", "alice") is sees
+    assert domain.may_see(actor, "civil-affairs", "511602", Target("alice", "elderly-card")) is sees
 
 
 def test_statistics_are_computed_per_item():

@@ -70,6 +70,7 @@ def encounters_view(
         "region": case.region,
         "kind": case.kind,
         "applicant": case.applicant,
+        "joint_item": case.joint_item,
         "is_by_code": is_by_code,
         "encounters": [
             {

@@ -28,6 +28,8 @@ from services.cases.hall_queue import (
     line_schedule,
     retention,
 )
+from services.cases.lists.my_cases.link_owner import get_link_owner
+from tests.support.cases.joint import REGISTRATION, Birth
 from tests.support.cases.transactions import opened, transaction
 
 ITEM, DAY = "residence-permit", "2026-03-04"
@@ -115,6 +117,19 @@ def test_an_account_has_one_booking_in_a_line_and_three_in_all(city):
     assert city.book(wang, TEN) == "booked"
     assert [city.book(wang, hall=hall) for hall in "bcd"][-1] == "too-many"
     assert len(city.do(wang, booking_queries.get_own_bookings)) == 3
+
+
+def test_the_agent_for_a_bundle_books_for_its_part_but_not_for_the_service_alone(city):
+    birth = Birth(city.database, person())
+    birth.file()
+    agent = replace(birth.citizen, act="agent", mandate=Mandate(item="birth"))
+    booking = city.do(agent, bookings.book, REGISTRATION, "a", NINE, "", birth.parts()[REGISTRATION]["number"])
+    with pytest.raises(NotPermitted):
+        city.do(agent, bookings.book, REGISTRATION, "b", TEN)
+    alone = city.do(birth.citizen, bookings.book, REGISTRATION, "b", TEN)
+    assert [own["id"] for own in city.do(agent, booking_queries.get_own_bookings)] == [booking]
+    owners = [city.do(person(), get_link_owner, "booking", key, {agent.subject: ["birth"]}) for key in (booking, alone)]
+    assert owners == [agent.subject, None]
 
 
 def test_an_invented_time_is_refused(city):
