@@ -30,7 +30,7 @@ class KnownFailure:
         return has_groups and names.isdisjoint(self.unless.split())
 
 
-MECHANISMS = ("parties", "authorization", "tasks", "recipients", "personal data", "bookings")
+MECHANISMS = ("parties", "tasks", "recipients", "personal data", "bookings")
 
 _COMPANY = "representative owner handler"
 _REQUEST = "correct recheck question"
@@ -49,29 +49,12 @@ KNOWN_FAILURES: tuple[KnownFailure, ...] = (
     KnownFailure("parties", "leak.renewal-scan", "web app api",
                  "A colleague's renewal has the leaver's ID scan."),
 
-    KnownFailure("authorization", "access.open", "family handler, bundle",
-                 "A mandate for a bundle does not open its parts."),
-    KnownFailure("authorization", "access.list", "family handler, bundle",
-                 "A mandate for a bundle does not list its parts."),
-    KnownFailure("authorization", "next-step.respond", f"family handler, bundle, {_REQUEST}",
-                 "Whoever has filed a bundle cannot correct a part or answer its question.", unless=_GONE),
-    KnownFailure("authorization", "tasks.home-shown", "family handler, bundle",
-                 "Whoever has filed a bundle does not see the tasks of its parts.", unless=_GONE),
-    KnownFailure("authorization", "access.conflict-lists", _COMPANY,
-                 "An officer lists their own company's cases."),
-    KnownFailure("authorization", "access.conflict-opens", f"{_COMPANY}, bundle",
-                 "An officer opens their own company's bundle."),
-
     KnownFailure("recipients", "reached.inbox", f"handler, bundle, {_REQUEST}",
                  "The handler of a bundle gets no request about its parts."),
     KnownFailure("recipients", "reached.inbox", "handler, bundle, approve refuse book",
                  "The handler of a bundle gets no decision about its parts.", unless=_GONE),
     KnownFailure("recipients", "reached.names-company", _COMPANY,
                  "Messages do not name the company."),
-    KnownFailure("recipients", "reached.link", f"handler, {_REQUEST}",
-                 "A request's link lets a member of two companies guess which one it is about.", unless="bundle"),
-    KnownFailure("recipients", "reached.link", "handler, approve refuse renew book",
-                 "A decision's link lets a member of two companies guess.", unless=f"bundle {_GONE}"),
     KnownFailure("recipients", "reached.call", "offline owner",
                  "Somebody who cannot sign in is asked a question, and nobody calls them."),
     KnownFailure("recipients", "reached.decision", "owner, imported template",
