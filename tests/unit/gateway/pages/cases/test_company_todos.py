@@ -67,7 +67,7 @@ def test_a_clerk_sees_first_the_company_for_which_something_waits() -> None:
     idle = [MEMBER | {"id": f"m-{index}", "company": f"company:{index}"} for index in range(3, 6)]
     rpc.answers["identity.get_visit"]["companies"] = [INVITED, *idle, MEMBER]
     page = client.get("/hall/visit/", headers=EN).text
-    assert "Waiting for you: 9" in page.partition("/m-1/serve")[2].partition("</form>")[0]
+    assert "Applications to answer: 9" in page.partition("/m-1/serve")[2].partition("</form>")[0]
 
 
 def test_a_kiosk_says_where_to_answer_and_names_no_company() -> None:
