@@ -60,9 +60,9 @@ def _broken(field: Mapping[str, Any], text: str, *, is_name_asked: bool, is_need
         return None if is_name(text) else "no-name"
     if fact in _ADDRESSES or _IS_ADDRESS.search(title):
         return None if is_address(text) else "no-address"
-    if _TAKES_SHORT_NUMBERS.search(title) and re.search("[0-9]", text):
+    if _TAKES_SHORT_NUMBERS.search(title) and re.search(r"\d", text):
         return None
-    if _TAKES_NUMBERS.search(title) and re.search(r"(?:[0-9][\s-]?){5}", text):
+    if _TAKES_NUMBERS.search(title) and re.search(r"(?:\d[\s-]?){5}", text):
         return None
     return None if (is_address(text) if is_needed else _has_content(text)) else "no-words"
 

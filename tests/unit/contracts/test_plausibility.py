@@ -198,6 +198,7 @@ def test_digits_are_an_answer_where_a_number_is_asked_for() -> None:
         ("室号", "同上", ["no-words"]),
         ("房屋坐落", "302", ["no-words"]),
         ("发票号码", "0440 0123", []),
+        ("发票号码", "０４４０ ０１２３", []),
     ],
 )
 def test_a_room_number_needs_no_words(title, answer, rules):
