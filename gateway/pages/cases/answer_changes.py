@@ -73,7 +73,8 @@ def _describe_answers(file: CaseFile, view: AnswerChange, translate: Catalogue) 
     answers = [
         ChangedAnswer(
             key=key,
-            label=field.label,
+            # another row may now have the number of a removed one
+            label=field.label if key in new else translate("answer-changes.of-removed-row", label=field.label),
             before=_text(before, old.get(key)),
             after=_text(after, new.get(key)),
             is_unrequested=key in (view["unrequested"] or ()),

@@ -109,6 +109,8 @@ def test_rows_are_compared_by_their_ids_and_a_sum_is_never_unrequested(shop):
     assert change["unrequested"] == ["holders", "holders-a-name", "holders-a-amount"]
     assert set(change["changed"]) - set(change["unrequested"]) == {"holders-b-amount", "capital"}
     assert "李明→改为（此行已删除）" in shop.words()
+    # the second row has moved up, so both rows have had the number 1
+    assert "自行改动原股东1：" in shop.words()
 
 
 def test_what_an_older_release_has_changed_stays_unknown(shop):
