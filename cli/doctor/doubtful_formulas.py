@@ -23,6 +23,7 @@ _CODES: Final = {
     formula_checks.UNCONVERTED: "formulas-mix-units",
     formula_checks.OTHER_MEASURES: "formulas-mix-units",
     formula_checks.PERHAPS_CONVERTED: "formulas-mix-units",
+    formula_checks.UNIT_IN_TITLE: "formulas-mix-units",
     formula_checks.UNASKED_OPERAND: "formulas-lack-answers",
 }
 

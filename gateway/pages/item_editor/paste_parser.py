@@ -7,6 +7,7 @@ import re
 from collections.abc import Collection
 from typing import Any, Final
 
+from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
 from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"
@@ -19,7 +20,7 @@ _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:
 """A row of a printed form, with an empty cell after each label."""
 _COUNTED: Final = (*"人个台间天份户套辆张次岁月", "个月")
 _UNIT: Final = re.compile(
-    r"[(（]([千万亿]?元(?:/[年月日天])?|平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
+    r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
     rf"|{'|'.join(_COUNTED)})[)）]$"
 )
 _KINDS: Final = {
@@ -74,7 +75,7 @@ def question_in(line: str) -> dict[str, Any]:
     line, is_optional = without_note(without_note(line, "必填|单选")[0], "选填|可不填|非必填")
     line, is_several = without_note(line, "可?多选")
     line, is_table = without_note(line, "表格|可?多行")
-    title, *rest = re.split(rf"[:：\t]|(?=[{_BOXES}])", line, maxsplit=1)
+    title, *rest = re.split(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])", line, maxsplit=1)
     entries = entries_in("".join(rest))
     question: dict[str, Any] = {"title": title.strip()}
     if is_table:
@@ -108,8 +109,9 @@ def entries_in(text: str) -> list[str]:
 
 
 def _guess(title: str) -> dict[str, Any]:
+    if (money := MONEY_IN_TITLE.search(title)) and money.end() == len(title):
+        return {"title": title[: money.start()], "kind": "amount"} | ({} if money[1] == "元" else {"unit": money[1]})
     if found := _UNIT.search(title):
-        unit = found[1]
-        kind = "amount" if "元" in unit else "number" if unit in _COUNTED else "decimal"
-        return {"title": title[: found.start()], "kind": kind} | ({} if unit == "元" else {"unit": unit})
+        kind = "number" if found[1] in _COUNTED else "decimal"
+        return {"title": title[: found.start()], "kind": kind, "unit": found[1]}
     return next((dict(keys) for pattern, keys in _KINDS.items() if re.search(pattern, title)), {})

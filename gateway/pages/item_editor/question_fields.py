@@ -113,6 +113,8 @@ def _set_kind(e: Editing, path: Path, kind: str) -> None:
     if kind != "rows":
         keys.add("identifies")
     question = conditions.questions_at(e, path[:-1])[str(path[-1])]
+    if kind in ("product", "quotient") and question.get("kind") == "amount":
+        keys.add("kind")
     stays = {key: value for key, value in question.items() if key in keys}
     safeguards.replace_questions(e, path, stays | implied.get(kind, {"kind": kind}) | stays)
 

@@ -12,10 +12,17 @@ from onehall.contracts.questions import decimals
 CONVERT_UNITS: Final = "x-convert-units"
 """Formulas without this keyword compute with the bare numbers, because they may convert by a constant of their own."""
 
+CURRENCIES: Final = ("元", "美元", "港元", "港币", "欧元", "日元", "英镑")
+_CURRENCY: Final = "|".join(CURRENCIES)
+MONEY_IN_TITLE: Final = re.compile(
+    rf"[(（](?:单位[:：] ?)?(?:人民币)?([百千]?[万亿]?(?:{_CURRENCY})(?:/\w{{1,4}})*)(?:人民币)?[)）]"
+)
+"""A unit of money as printed forms write it, such as （单位：万元人民币）. The group is the unit alone."""
+
 _POWERS: Final = {"%": -2, "‰": -3, "‱": -4, "百": 2, "千": 3, "万": 4, "萬": 4, "亿": 8, "億": 8}
 # 千 is a multiple in 千元 and 千万元, but part of the unit in 千克 and 千瓦
-_MULTIPLE: Final = re.compile("[%‰‱]|[百千]?[万萬亿億]+|[百千](?=元)|")
-_UNIT_IN_TITLE: Final = re.compile(r"\((?:单位:)?((?:[%‰‱]|[百千]?[万亿]?元|[万亿]\w{0,3})(?:/\w{1,4})*)\)")
+_MULTIPLE: Final = re.compile(f"[%‰‱]|[百千]?[万萬亿億]+|[百千](?={_CURRENCY})|")
+_UNIT_IN_TITLE: Final = re.compile(r"\((?:单位:)?((?:[%‰‱]|[万亿]\w{0,3})(?:/\w{1,4})*)\)")
 
 
 def find_unit(field: Mapping[str, Any]) -> str:
@@ -23,7 +30,7 @@ def find_unit(field: Mapping[str, Any]) -> str:
     if unit := decimals.unit_of(field):
         return unit
     title = unicodedata.normalize("NFKC", field.get("x-title", {}).get("zh-Hans", ""))
-    found = _UNIT_IN_TITLE.search(title)
+    found = MONEY_IN_TITLE.search(title) or _UNIT_IN_TITLE.search(title)
     return found[1] if found else ""
 
 
@@ -31,7 +38,10 @@ def split_unit(unit: str) -> tuple[int, str]:
     """Return the power of ten in a unit, and the rest: 万元/年 is `(4, "元/年")`."""
     powers = []
     bases = []
-    for part in unicodedata.normalize("NFKC", unit).replace(" ", "").split("/"):
+    plain = unicodedata.normalize("NFKC", unit).replace(" ", "")
+    if "元" in plain:
+        plain = plain.replace("人民币", "")
+    for part in plain.split("/"):
         base = _MULTIPLE.sub("", part, count=1)
         powers.append(sum(_POWERS[sign] for sign in part.removesuffix(base)))
         bases.append(base)

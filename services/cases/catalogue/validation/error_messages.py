@@ -246,6 +246,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "單位（{units}）已經自動換算。如果公式裡的固定數字也是為了換算，請刪掉它",
         "the units ({units}) are converted already; remove the constant if it is there to convert them",
     ),
+    "units-left-over": (
+        "这些单位之间不会自动换算（{units}）。请核对公式，必要时统一单位",
+        "這些單位之間不會自動換算（{units}）。請核對公式，必要時統一單位",
+        "nothing converts between these units ({units}); check the formula, or use the same unit",
+    ),
+    "unit-in-title": (
+        "问题里写的是“{stated}”，显示和计算用的却是“{unit}”。请把单位设为“{stated}”，或者修改问题",
+        "問題裡寫的是「{stated}」，顯示和計算用的卻是「{unit}」。請把單位設為「{stated}」，或者修改問題",
+        "the title says {stated}, but the answer counts as {unit}; set the unit to {stated}, or change the title",
+    ),
     "operand-unasked": (
         "不需要填写 {field} 的申请人算不出这一项，请给这一项加上相同的条件",
         "不需要填寫 {field} 的申請人算不出這一項，請給這一項加上相同的條件",

@@ -1,4 +1,4 @@
-"""Finds valid formulas that probably give a wrong value, or none.
+"""Finds valid formulas and units that probably give a wrong value, or none.
 
 These are not among `item_rules`, because a published item with such a formula must still be closed and restored.
 """
@@ -7,13 +7,21 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts.questions import Form, Question, decimals
-from onehall.contracts.questions.unit_conversion import CONVERT_UNITS, conversion_powers, find_unit, split_unit
+from onehall.contracts.questions.unit_conversion import (
+    CONVERT_UNITS,
+    CURRENCIES,
+    MONEY_IN_TITLE,
+    conversion_powers,
+    find_unit,
+    split_unit,
+)
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.item_questions import walk_questions
 from services.cases.catalogue.validation.error_messages import item_error
@@ -23,14 +31,34 @@ OTHER_MEASURES: Final = "units"
 PERHAPS_CONVERTED: Final = "units-perhaps-converted"
 CONVERTED_TWICE: Final = "units-converted-twice"
 UNASKED_OPERAND: Final = "operand-unasked"
-_REFUSED: Final = (UNCONVERTED, OTHER_MEASURES)
+LEFT_OVER: Final = "units-left-over"
+UNIT_IN_TITLE: Final = "unit-in-title"
+CONVERTS_UNIT_IN_TITLE: Final = "converts-unit-in-title"
+_REFUSED: Final = (UNCONVERTED, OTHER_MEASURES, CONVERTS_UNIT_IN_TITLE)
 """The problems for which a new version is refused."""
 
 # Other words in brackets may be notes, as in 职工（男）, or count things that can be added, such as 台 and 套.
 _MEASURE_IN_TITLE: Final = re.compile(
     r"\((?:单位:)?(周?年|个?月|周|天|日|小时|分钟|[千厘毫]?米|公里|平方米|m2|平方公里|亩|公顷|立方米|升|吨|千?克|公?斤)\)"
 )
-_SYNONYMS: Final = {"周年": "年", "个月": "月", "日": "天", "公里": "千米", "m2": "平方米", "公斤": "千克"}
+_SYNONYMS: Final = {
+    "周年": "年",
+    "个月": "月",
+    "日": "天",
+    "公里": "千米",
+    "m2": "平方米",
+    "公斤": "千克",
+    "港币": "港元",
+}
+_DIMENSIONS: Final = (
+    CURRENCIES,
+    ("年", "月", "周", "天", "小时", "分钟"),
+    ("千米", "米", "厘米", "毫米"),
+    ("平方公里", "公顷", "亩", "平方米"),
+    ("立方米", "升"),
+    ("吨", "千克", "斤", "克"),
+)
+_MONTHS_OF_YEAR: Final = "12"
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,8 +71,15 @@ class FormulaProblem:
 def find_problems(description: Mapping[str, Any]) -> Iterator[FormulaProblem]:
     # a bundle has copies of its parts' formulas, which only the parts can correct
     copied = {name for part in description.get("parts", ()) for name in part["fields"].values()}
-    for path, question, readable in walk_questions(description):
-        if not question.computed or path.split(".")[3] in copied:
+    questions = list(walk_questions(description))
+    converted = [term for _, question, readable in questions for term in _list_converted(question, readable)]
+    for path, question, readable in questions:
+        if path.split(".")[3] in copied:
+            continue
+        if stated := _find_other_unit_in_title(question):
+            error = item_error(description["code"], path, UNIT_IN_TITLE, stated=stated, unit=find_unit(question.schema))
+            yield FormulaProblem(CONVERTS_UNIT_IN_TITLE if question in converted else UNIT_IN_TITLE, question, error)
+        if not question.computed:
             continue
         operation, operands = question.computed
         units = [find_unit(read.schema) if read else "" for read in map(readable.question, operands)]
@@ -56,6 +91,9 @@ def find_problems(description: Mapping[str, Any]) -> Iterator[FormulaProblem]:
         if measures := _list_clashing_measures(question, operation, operands, readable):
             error = item_error(description["code"], f"{path}.x-computed", OTHER_MEASURES, units=", ".join(measures))
             yield FormulaProblem(OTHER_MEASURES, question, error)
+        if measures := _list_left_over_measures(question, operation, operands, readable):
+            error = item_error(description["code"], f"{path}.x-computed", LEFT_OVER, units=", ".join(measures))
+            yield FormulaProblem(LEFT_OVER, question, error)
         if path.startswith("$.form") and (name := _find_unasked_operand(question, operation, operands, readable)):
             error = item_error(description["code"], f"{path}.x-computed", UNASKED_OPERAND, field=name)
             yield FormulaProblem(UNASKED_OPERAND, question, error)
@@ -102,13 +140,62 @@ def _list_clashing_measures(question: Question, operation: str, operands: list[s
     declared = set()
     in_titles = set()
     for term in terms:
-        title = unicodedata.normalize("NFKC", term.title.get("zh-Hans", ""))
         if unit := find_unit(term.schema):
             declared.add(split_unit(unit)[1])
-        elif found := _MEASURE_IN_TITLE.search(title):
-            in_titles.add(found[1])
+        elif measure := _find_measure_in_title(term):
+            in_titles.add(measure)
     measures = {_SYNONYMS.get(unit, unit) for unit in declared | in_titles} - {""}
     return sorted(measures) if in_titles and len(measures) > 1 else []
+
+
+def _list_left_over_measures(question: Question, operation: str, operands: list[str], readable: Form) -> list[str]:
+    """Return the units of one dimension that do not cancel, as in 元/月 × 年. That can be meant: severance pay is a
+    month's wage for each year."""
+    if operation not in ("product", "quotient") or question.schema.get(CONVERT_UNITS) is False:
+        return []
+    exponents: Counter[str] = Counter()
+    exponents.subtract(_count_measures(question))
+    for index, term in enumerate(map(readable.question, operands)):
+        if term and operation == "quotient" and index:
+            exponents.subtract(_count_measures(term))
+        elif term:
+            exponents.update(_count_measures(term))
+    for dimension in _DIMENSIONS:
+        left = [measure for measure in dimension if exponents[measure]]
+        is_converted = left == ["年", "月"] and _MONTHS_OF_YEAR in operands
+        if left and sum(exponents[measure] for measure in left) == 0 and not is_converted:
+            return left
+    return []
+
+
+def _count_measures(question: Question) -> Counter[str]:
+    """Return the exponent of each measure: 万元/年 has 1 for 元, and -1 for 年."""
+    unit = find_unit(question.schema) or _find_measure_in_title(question)
+    measures = [_SYNONYMS.get(measure, measure) for measure in split_unit(unit)[1].split("/")]
+    exponents = Counter(measures[:1])
+    exponents.subtract(measures[1:])
+    return exponents
+
+
+def _find_measure_in_title(question: Question) -> str:
+    found = _MEASURE_IN_TITLE.search(unicodedata.normalize("NFKC", question.title.get("zh-Hans", "")))
+    return found[1] if found else ""
+
+
+def _find_other_unit_in_title(question: Question) -> str | None:
+    """An amount without a unit is in yuan whatever its title says, so nobody knows which unit the applicant meant."""
+    unit = decimals.unit_of(question.schema)
+    found = MONEY_IN_TITLE.search(question.title.get("zh-Hans", ""))
+    if unit and found and split_unit(found[1].partition("/")[0]) != split_unit(unit.partition("/")[0]):
+        return found[1]
+    return None
+
+
+def _list_converted(question: Question, readable: Form) -> list[Question]:
+    """Return the questions whose units this formula relies on."""
+    if not question.computed or not question.schema.get(CONVERT_UNITS):
+        return []
+    return [question, *filter(None, map(readable.question, question.computed[1]))]
 
 
 def _constant_factors(operation: str, operands: list[str]) -> list[Decimal]:

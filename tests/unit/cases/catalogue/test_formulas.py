@@ -32,6 +32,8 @@ def file_form(item, **answers):
         ("product", "5000 元", "12 ％", "600 元"),
         ("product", "5 万元", "3 ‰", "150 元"),
         ("product", "5 万元", "0.1 ", "5000 元"),
+        ("product", "5 人民币万元", "12 %", "6000 元"),
+        ("product", "5 千美元", "7 元/美元", "3.5 万元"),
         ("product", "5000 元/月", "12 月", "6 万元"),
         ("product", "2 亿元", "30 元/万元", "60 万元"),
         ("product", "2 千克", "30 元/千克", "60 元"),
@@ -102,6 +104,49 @@ def test_whole_numbers_in_different_measures_are_not_added(operation, first, sec
     formula = {"title": "合计", "convert_units": True, operation: ["a", "b"]}
     report = check(subsidy_source(a=first, b=second, c=formula))
     assert [error.translations.key for error in report.errors] == (["units"] if is_refused else [])
+
+
+@pytest.mark.parametrize(
+    ("title", "keys", "is_reported"),
+    [
+        ("投入（万元）", {}, True),
+        ("注册资本（单位：万元人民币）", {}, True),
+        ("外资（美元）", {}, True),
+        ("投入（元）", {"unit": "万元"}, True),
+        ("投入（人民币万元）", {"unit": "万元"}, False),
+        ("租金（元/月）", {}, False),
+        ("投入（不超过5万元）", {}, False),
+        ("投入（万元以下不填）", {}, False),
+    ],
+)
+def test_an_amount_whose_title_has_another_unit_is_reported_and_never_converted(title, keys, is_reported):
+    amount = {"title": title, "kind": "amount", **keys}
+    expected = ["unit-in-title"] if is_reported else []
+    alone = check(subsidy_source(a=amount))
+    assert (alone.errors, [warning.translations.key for warning in alone.warnings]) == ([], expected)
+    converted = check(subsidy_source(a=amount, c=number("元", product=["a", 0.1], convert_units=True)))
+    assert [error.translations.key for error in converted.errors] == expected
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "formula", "is_reported"),
+    [
+        ("万美元", "%", {"product": ["a", "b"]}, True),
+        ("元/月", "年", {"product": ["a", "b"]}, True),
+        ("元/月", "年", {"product": ["a", "b", 0.5]}, True),
+        ("元/亩", "㎡", {"product": ["a", "b"]}, True),
+        ("元", "年", {"quotient": ["a", "b"], "unit": "元/月"}, True),
+        ("元/月", "年", {"product": ["a", "b", 12]}, False),
+        ("元/月", "年", {"product": ["a", "b"], "convert_units": False}, False),
+        ("元/月", "个月", {"product": ["a", "b"]}, False),
+        ("平方米", "月", {"product": ["a", "b", 12.5]}, False),
+    ],
+)
+def test_a_product_of_measures_that_nothing_converts_gets_a_warning(first, second, formula, is_reported):
+    result = number("元", convert_units=True) | formula
+    report = check(subsidy_source(a=number(first), b=number(second, kind="number"), c=result))
+    assert report.errors == []
+    assert [warning.translations.key for warning in report.warnings] == (["units-left-over"] if is_reported else [])
 
 
 @pytest.mark.parametrize(

@@ -40,3 +40,10 @@ def test_a_broken_formula_can_be_opened_to_correct_it():
     asks = {"a": {"title": "甲", "sum": ["b"]}, "b": {"title": "乙", "sum": ["a"]}}
     asks |= {"c": {"title": "丙", "quotient": ["b", 0]}, "d": {"title": "丁", "share": ["a"]}}
     assert "5 ÷ 0 = —" in Drafts(asks={"数": asks}).open("questions", ",".join(f"question-{q}" for q in asks)).html
+
+
+def test_an_amount_that_becomes_a_product_is_still_money():
+    drafts = Drafts(asks={"缴存": NUMBERS | {"due": {"title": "月缴存额", "kind": "amount"}}})
+    page = drafts.open("questions", "question-due").send({"question-due.due.kind": "product"})
+    page = page.send({"question-due.operand0": "base"}).send({"question-due.operand1": "rate"})
+    assert "5000 元 × 12% = 600.00 元" in page.html

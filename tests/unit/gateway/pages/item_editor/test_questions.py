@@ -32,6 +32,8 @@ def drafts():
     [
         ("1. 名称：____", {"title": "名称"}),
         ("2\t联系人手机\t选填", {"title": "联系人手机", "kind": "phone", "optional": True}),
+        ("注册资本（万元人民币）", {"title": "注册资本", "kind": "amount", "unit": "万元"}),
+        ("外资（单位：万美元）", {"title": "外资", "kind": "amount", "unit": "万美元"}),
         ("（3）注册资本（万元）", {"title": "注册资本", "kind": "amount", "unit": "万元"}),
         ("利率（‰）", {"title": "利率", "kind": "decimal", "unit": "‰"}),
         ("比例（％）", {"title": "比例", "kind": "decimal", "unit": "％"}),
