@@ -15,11 +15,13 @@ from onehall.contracts.approval_warnings import (
     NEED_REASON,
     NEGATIVE,
     NOT_RECORDED,
+    OTHER_PERSON,
     POINTER,
     REASON,
     REPEAT,
     STATED_COMPANY,
     UNKNOWN_LIMIT,
+    UNKNOWN_VALUE,
     UNVERIFIED,
 )
 from onehall.contracts.errors import InvalidInput
@@ -28,6 +30,8 @@ _FIELD: Final = "_confirmed"
 _TEXTS: Final = {
     UNVERIFIED: "filed-by.confirm-risk",
     NOT_RECORDED: "filed-by.confirm-not-recorded",
+    OTHER_PERSON: "filed-by.confirm-other-person",
+    UNKNOWN_VALUE: "approval-warning.unknown-value",
     UNKNOWN_LIMIT: "approval-warning.unknown-limit",
     NEGATIVE: "approval-warning.negative",
     DEREGISTERED: "approval-warning.deregistered",
@@ -64,7 +68,7 @@ def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str
     for warning in warnings:
         kind, _, about = warning.partition(":")
         sentences.append(translate(_TEXTS[kind], number=about))
-    is_about_identity = warnings in ([UNVERIFIED], [NOT_RECORDED])
+    is_about_identity = warnings in ([UNVERIFIED], [NOT_RECORDED], [OTHER_PERSON])
     if is_about_identity:
         sentences.append(translate("filed-by.confirm-kept"))
     fields = fields_of(posted)

@@ -10,15 +10,18 @@ from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     NEGATIVE,
     NOT_RECORDED,
+    OTHER_PERSON,
     POINTER,
     REASON,
     REPEAT,
     STATED_COMPANY,
     UNKNOWN_LIMIT,
+    UNKNOWN_VALUE,
     UNVERIFIED,
 )
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.domain import pays_out
@@ -28,7 +31,8 @@ from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
-from services.cases.documents.results.granted_fields import list_unknown_limits
+from services.cases.documents.prefilling.store import load_differing
+from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change
 
@@ -41,12 +45,13 @@ def require_confirmed(
     confirmed = sent.confirmed
     if confirmed is None:
         return change
-    identity = list(_identity_warnings(tx, change.case))
+    identity = list(_identity_warnings(tx, item, change.case))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
     fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
     negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
+    warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(tx, change.case, item)]
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
@@ -63,7 +68,7 @@ def require_confirmed(
     return replace(change, details=details)
 
 
-def _identity_warnings(tx: Transaction, case: Case) -> Iterator[str]:
+def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterator[str]:
     """A city's whole backlog is not recorded, and officers who confirm every case stop reading. So that is a warning
     only where the service demands a verified identity."""
     status = lock_identity_status(tx, case)
@@ -72,6 +77,16 @@ def _identity_warnings(tx: Transaction, case: Case) -> Iterator[str]:
     is_demanded = case.item in tx.catalogue and is_required(tx.catalogue, case.item, tx.verified_identity)
     if status == "not-recorded" and is_demanded:
         yield NOT_RECORDED
+    if status == "verified" and is_demanded and _names_other_person(tx, item, case):
+        yield OTHER_PERSON
+
+
+def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    """Only the ID number counts, because people change their names. A part of a joint case may ask for the applicant's
+    number in another role, such as the mother's."""
+    differing = load_differing(tx.session, case.joint or case.number, case.item)
+    questions = filter(None, map(item.form.question, differing))
+    return any(question.schema.get(MARK) == ID_NUMBER or question.kind == "id-number" for question in questions)
 
 
 def _company_warnings(tx: Transaction, case: Case) -> Iterator[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import Row, select, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
@@ -18,6 +18,7 @@ _SAVE = Prepared(
     "INSERT INTO account_differences (number, item, fields) VALUES (:number, :item, :fields)"
     " ON CONFLICT (number, item) DO UPDATE SET fields = excluded.fields",
 )
+_LOAD = text("SELECT fields FROM account_differences WHERE number = :number AND item = :item")
 
 
 def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]]:
@@ -34,3 +35,7 @@ def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]
 
 def save_differing(session: Session, number: str, item: str, fields: Sequence[str]) -> None:
     _SAVE.execute_with_next(session, {"number": number, "item": item, "fields": list(fields)})
+
+
+def load_differing(session: Session, number: str, item: str) -> list[str]:
+    return list(session.execute(_LOAD, {"number": number, "item": item}).scalar() or ())

@@ -90,18 +90,30 @@ def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Map
 def list_unknown_limits(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> list[str]:
     """Return the granted fields that have a limit which the application does not give, so that nothing was checked."""
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
-    if not limits:
+    unknown = _list_unknown_answers(tx, case, item, list(limits.values()))
+    return [name for name, answer in limits.items() if answer in unknown]
+
+
+def list_unknown_stated(tx: Transaction, case: Case, item: ServiceItem) -> list[str]:
+    """Return the computed answers that the result should state, and that the application does not give."""
+    stated = item.description.get("result", {}).get("fields", ())
+    computed = [name for name, question in item.form.questions.items() if question.computed and name in stated]
+    return _list_unknown_answers(tx, case, item, computed)
+
+
+def _list_unknown_answers(tx: Transaction, case: Case, item: ServiceItem, names: list[str]) -> list[str]:
+    if not names:
         return []
     answers = cases.load_form(tx.session, case.number)
     application = item.form.evaluate(answers)
     unknown = []
-    for name, answer in limits.items():
+    for answer in names:
         question = item.form.questions.get(answer)
         if question is None or answer in answers:
             continue
         gap = application.operand(answer)
         if gap is Gap.UNKNOWN or (gap is Gap.PENDING and question.computed):
-            unknown.append(name)
+            unknown.append(answer)
     return unknown
 
 

@@ -181,6 +181,18 @@ def test_an_identity_that_is_not_recorded_takes_a_confirmation_where_verificatio
     assert office.confirmations(number) == ["case.approved"]
 
 
+def test_a_verified_account_does_not_vouch_for_another_person_in_the_form(office):
+    office.city_choice = "required"
+    number = office.file(VERIFIED | {"documents": [["id_number", "110101189001010016"]]})
+    with pytest.raises(InvalidInput, match="other-person"):
+        office.approve(number, confirmed=[])
+    office.approve(number, confirmed=["other-person"])
+    assert office.confirmations(number) == ["case.approved"]
+    renamed = office.file(VERIFIED | {"name": "王大海"})
+    office.approve(renamed, confirmed=[])
+    assert office.confirmations(renamed) == []
+
+
 def test_a_correction_records_a_later_verification(office):
     number = office.file(UNVERIFIED)
     office.correct(number, office.citizen, VERIFIED)

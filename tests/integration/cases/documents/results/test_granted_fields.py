@@ -135,11 +135,12 @@ def test_a_client_that_sends_no_values_grants_no_unknown_amount(subsidies):
     assert (result["granted"], [field["name"] for field in result["fields"]]) == ({}, ["own"])
 
 
-def limited_by(cases_database, limit):
+def limited_by(cases_database, limit, stated=("own",)):
     """Return an office that pays a tenth of the costs, but no more than this answer."""
     source = subsidy_source()
     pay = {"title": "补助金额", "kind": "amount", "product": ["own", 0.1], "schema": {"x-at-most": limit}}
     source["result"]["asks"] = {"pay": pay}
+    source["result"]["fields"] = list(stated)
     own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
     item = compile_item(source, "subsidy", online=True) | own | {"online": True}
     return Office(cases_database, Catalogue([ServiceItem(item)]))
@@ -164,6 +165,15 @@ def test_a_limit_that_is_kept_or_not_asked_blocks_nothing(cases_database, limit,
     number = office.accepted(LICENCE, **answers)
     office.act(number, "approve", granted={}, confirmed=[])
     assert office.read(number)["granted"] == {"pay": "800.00"}
+
+
+def test_a_result_lacks_an_unknown_value_only_after_a_confirmation(cases_database):
+    office = limited_by(cases_database, "refund", stated=["aid", "half_refund"])
+    number = office.accepted(LICENCE)
+    assert office.approval_errors(number, granted={}, confirmed=[]) == [("/confirmed", "confirm")]
+    office.act(number, "approve", granted={}, confirmed=["unknown-value:aid"])
+    assert [field["name"] for field in office.read(number)["fields"]] == ["pay"]
+    office.act(office.accepted(LICENCE, rate=12), "approve", granted={}, confirmed=[])
 
 
 def test_a_negative_amount_is_granted_only_after_a_confirmation(cases_database):

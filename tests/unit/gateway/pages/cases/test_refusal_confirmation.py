@@ -87,7 +87,7 @@ def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
 
 
 def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
-    warnings = ["not-recorded", "unknown-limit:pay", "repeat:202603020000017"]
+    warnings = ["not-recorded", "other-person", "unknown-value:aid", "unknown-limit:pay", "repeat:202603020000017"]
 
     def act(_number, _action, _note, _form, details, _version):
         if unconfirmed := [warning for warning in warnings if warning not in details["confirmed"]]:
@@ -98,6 +98,8 @@ def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
     question = gateway.post(SENT_TO, data=typed(action="approve"), headers={"Accept-Language": "en"}).text
     for sentence in ("it is not known whether", "was not checked against it", "Case 202603020000017 has the same"):
         assert sentence in question
+    assert "not that of the verified account" in question
+    assert "will be issued without it" in question
     shown = re.findall(r'name="_confirmed" value="([^"]+)"', question)
     assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
 
