@@ -187,6 +187,7 @@ class AttachmentView(TypedDict):
     sha256: str | None
     channel: str
     is_submitted: bool
+    is_withheld: NotRequired[bool]
     created_at: str
     expires_at: str | None
 
@@ -401,6 +402,7 @@ class DraftFile(TypedDict):
     """Everything that the pages of a filing show: the response of `get_draft`."""
 
     draft: DraftView
+    is_new_to_member: NotRequired[bool]
     earlier_answers: NotRequired[list[EarlierAnswer]]
     item: dict[str, Any]
     documents: DocumentsView

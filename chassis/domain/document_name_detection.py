@@ -19,6 +19,7 @@ _SERVICE_ABOUT_OTHERS: Final = re.compile(
     "死亡|工亡|去世|身故|病故|丧葬|殡|火化|抚恤|遗属|遗体|继承|结婚|离婚|婚姻|收养|出生|新生儿|婴|幼儿(?!园)|儿童|孤儿|子女|未成年"
 )
 _MATERIAL_ABOUT_OTHERS: Final = re.compile("继承人|遗属|供养亲属|[死逝]者|^(?:居民)?死亡|火化")
+_AGENT_ID: Final = re.compile(r"(?:经办|代办|代理|受托|[被受]委托|联系|办理)(?:人|者).{0,20}身份证")
 _NUMBERING: Final = re.compile(r"^\W*(?:\d+|[一二三四五六七八九十]+)[.、)]")
 
 
@@ -59,3 +60,9 @@ def is_own_id(name: str) -> bool:
     """
     words = re.sub(r"\W", "", _NUMBERING.sub("", unicodedata.normalize("NFKC", name)))
     return _OWN_ID.fullmatch(words) is not None
+
+
+def has_agent_id(name: str) -> bool:
+    """Return whether this material includes the ID card of whoever acts for a company. A wrong yes only keeps the file
+    from their colleagues."""
+    return _AGENT_ID.search(name) is not None

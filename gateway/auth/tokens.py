@@ -236,6 +236,7 @@ class Tokens:
                 checks=_checks(claims.get("checks")),
                 client_name=claims.get("client_name"),
                 represents=tuple(claims.get("represents") or ()),
+                visitor=claims.get("visitor"),
             )
         except KeyError as error:
             raise TokenRefused("claims are missing") from error

@@ -107,6 +107,7 @@ class Actor:
     - `client_name`: the name of a department's case system, for the people who work beside it.
     - `represents`: the accounts of which this member of staff is a guardian or an agent, and the companies to which
       they belong or belonged within a year. It gives no right: their cases count as the actor's own.
+    - `visitor`: the member who is at the counter while a clerk acts for their company.
     """
 
     subject: str
@@ -125,6 +126,7 @@ class Actor:
     client_name: str | None = None
     program: str | None = None
     represents: tuple[str, ...] = ()
+    visitor: str | None = None
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says
@@ -203,6 +205,13 @@ class Actor:
         return is_company(self.subject)
 
     @property
+    def member(self) -> str | None:
+        """The person who acts for a company, online or at a counter. None if the request is not for a company."""
+        if not self.is_company:
+            return None
+        return self.visitor if self.channel == "hall" else self.act
+
+    @property
     def speaks_for_applicant(self) -> bool:
         """Whether the actor may give the applicant's opinion: the person themselves or a company's member, but no agent
         of a person and no clerk."""
@@ -245,6 +254,7 @@ class Actor:
             checks=tuple(fields.get("checks", ())),
             client_name=fields.get("client_name"),
             represents=tuple(fields.get("represents", ())),
+            visitor=fields.get("visitor"),
         )
 
 

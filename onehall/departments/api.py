@@ -858,6 +858,8 @@ class File(TypedDict):
     is_submitted: bool
     """false for a file of a draft, and for one of an answer that was not submitted yet (by the action `correct`
     or `supply`). Only the applicant sees such a file, and can delete it"""
+    is_withheld: NotRequired[bool | None]
+    """true for the ID document of another member of the company. It has no name, and does not open"""
     created_at: str
     expires_at: str | None
 

@@ -37,6 +37,7 @@ class Application:
         self.browser = browser
         self.documents = journey.item.documents
         self.uploaded: set[str] = set()
+        self.journey = journey
         self.answers: dict[str, str] = {}
         self.empty_lists: set[str] = set()
         for name, answer in journey.combination.service.answers(journey, agent).items():
@@ -116,6 +117,8 @@ class Pages(Channel):
         if form is None:
             raise DeadEnd(f"the page has no application form: {page}")
         typed = form.fill_gaps(application.answers)
+        if application.journey.company and "id_number" in form.fields:
+            application.journey.record("identity.prefilled", typed.keys().isdisjoint(("full_name", "id_number")), page)
         for name, value, url in form.buttons:
             group = value.partition("-")[0]
             if name == "_add_row" and group in application.empty_lists:

@@ -38,16 +38,6 @@ _GONE = "leaves closed"
 
 # fmt: off
 KNOWN_FAILURES: tuple[KnownFailure, ...] = (
-    KnownFailure("parties", "leak.address", "representative handler, written bundle",
-                 "The company's form is filled in with the employee's home address.", unless="counter"),
-    KnownFailure("parties", "leak.letter", "representative handler, written bundle",
-                 "The company's letter goes to the employee's home.", unless="counter"),
-    KnownFailure("parties", "leak.scan", "representative handler",
-                 "A colleague opens the employee's ID scan."),
-    KnownFailure("parties", "leak.waiting-part", "representative handler",
-                 "A waiting part shows a colleague the employee's whole ID number."),
-    KnownFailure("parties", "leak.renewal-scan", "web app api",
-                 "A colleague's renewal has the leaver's ID scan."),
 
     KnownFailure("recipients", "reached.inbox", f"handler, bundle, {_REQUEST}",
                  "The handler of a bundle gets no request about its parts."),
@@ -57,7 +47,7 @@ KNOWN_FAILURES: tuple[KnownFailure, ...] = (
                  "Messages do not name the company."),
     KnownFailure("recipients", "reached.call", "offline owner",
                  "Somebody who cannot sign in is asked a question, and nobody calls them."),
-    KnownFailure("recipients", "reached.decision", "owner, imported template",
+    KnownFailure("recipients", "reached.decision", "owner",
                  "An owner who only uses the counter does not hear of the decision."),
 
     KnownFailure("bookings", "next-step.check-in", _COMPANY,

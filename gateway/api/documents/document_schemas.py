@@ -27,6 +27,10 @@ class File(BaseModel):
         description="false for a file of a draft, and for one of an answer that was not submitted yet (by the action"
         " `correct` or `supply`). Only the applicant sees such a file, and can delete it"
     )
+    is_withheld: bool | None = Field(
+        default=None,
+        description="true for the ID document of another member of the company. It has no name, and does not open",
+    )
     created_at: datetime
     expires_at: datetime | None
 

@@ -18,7 +18,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import filing_options, with_consent_explanations
-from gateway.usecases.prefill import begin_prefilled
+from gateway.usecases.prefill import begin_prefilled, get_prefilled_draft
 from onehall.contracts.errors import DraftChanged, ItemIsJoint, NotFound
 
 router = make_router("drafts", "/drafts")
@@ -50,7 +50,7 @@ async def list_drafts(services: Services, actor: CasesActor, item: Code | None =
 
 @router.get("/{draft:code}", response_model=Draft)
 async def get_draft(services: Services, actor: CasesActor, draft: Id) -> Response:
-    found = await services.by(actor).call(cases.get_draft, draft)
+    found = await get_prefilled_draft(services, actor, draft)
     return _response(found["draft"])
 
 

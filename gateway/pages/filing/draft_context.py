@@ -16,8 +16,7 @@ from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.forms.fields import Field, shown_value
 from gateway.pages.forms.repeating_groups import REMOVE, group_of, is_row, page_of_row, with_changes
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
-from gateway.usecases.prefill import source_of
+from gateway.usecases.prefill import get_prefilled_draft, source_of
 from gateway.web.edit_conflicts import checksums_of
 from gateway.web.page import Page
 from onehall.contracts.errors import VERIFIED_APPLICANT, VERIFIED_IDENTITY, Fault, ItemNotOnline, NotFound, NotPermitted
@@ -227,7 +226,7 @@ class DraftContext:
 async def open_draft(page: Page, draft: str) -> DraftContext:
     """Return the draft for one of its pages. Raise `ItemNotOnline` if it can no longer be filed, and
     `NotPermitted` if somebody must be verified first."""
-    found = await page.call(cases.get_draft, draft)
+    found = await get_prefilled_draft(page.rpc, page.actor, draft)
     if found["draft"].get("is_withdrawn"):
         raise ItemNotOnline(found["draft"]["item"])
     # what was just posted has been saved or must be shown again, so the next page says it

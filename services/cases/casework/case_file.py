@@ -206,7 +206,7 @@ def file_of(
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
     files = [each for each in attached if is_visible(tx, each)]
     described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
-    documents = _documents(files, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified)
+    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -238,7 +238,7 @@ def file_of(
     may_check = bool(check and check["may_record"])
     file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
     if case.status in AWAITING:
-        file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files)
+        file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files, tx.actor.member)
         file["outstanding"] = outstanding_requests.list_outstanding(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
         )
@@ -304,6 +304,7 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
 
 
 def _documents(
+    tx: Transaction,
     files: Sequence[Attachment],
     described: dict[str, Any],
     history: Sequence[Any],
@@ -317,7 +318,9 @@ def _documents(
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
-    return documents_view(described, files, declared, demanded, seen, fetched, is_identified=is_identified)
+    return documents_view(
+        described, files, declared, demanded, seen, fetched, is_identified=is_identified, member=tx.actor.member
+    )
 
 
 def _requestable_again(

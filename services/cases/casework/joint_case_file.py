@@ -10,7 +10,7 @@ from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core import access_log
+from services.cases.core import access_log, handler_id_masking
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
@@ -65,9 +65,10 @@ def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
     if not part.is_held:
         raise NotFound("part", item)
     access_log.log_personal_data_access(tx, joint.applicant, access.CASE)
-    described = tx.item(part.item, part.item_version).description
+    offered = tx.item(part.item, part.item_version)
     form, _ = store.load_held(tx.session, number, item)
-    return {"item": described, "form": form}
+    masked = handler_id_masking.masked_fields(tx, offered)
+    return {"item": offered.description, "form": handler_id_masking.mask(masked, form)}
 
 
 def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:

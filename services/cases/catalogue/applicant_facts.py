@@ -41,7 +41,13 @@ OF_COMPANY: Final = {
     "company-address": "address",
     "representative": "representative",
 }
-"""The facts about a company, with their keys in `CompanyFacts`. In its forms, all other facts are about the handler."""
+"""The facts about a company, with their keys in `CompanyFacts`."""
+
+HOME_ADDRESSES: Final = (ADDRESS, "registered-address")
+OF_AGENT: Final = frozenset(
+    {NAME, DOCUMENT, ID_NUMBER, PHONE, MAIL, BIRTH_DATE, *HOME_ADDRESSES, "here-since", "employer"}
+)
+"""The facts that a company's form asks about the member who acts. Postal address and bank account are the company's."""
 
 FOR_EVERY_CLIENT: Final = frozenset(OF_COMPANY).union(
     {NAME, MAIL, ADDRESS, POSTAL_ADDRESS, POSTAL_CODE, "registered-address", "here-since", "employer"}
@@ -79,6 +85,8 @@ def of_account(account: Mapping[str, Any]) -> Iterator[Known]:
     }
     if company := account.get("company"):
         values |= {fact: company[key] for fact, key in OF_COMPANY.items()}
+        # nobody lives at the company's postal address
+        del values[ADDRESS]
     yield Known(ACCOUNT, {fact: value for fact, value in values.items() if value})
     for kind, number in account.get("documents", ()):
         born = birth_date(kind, number)

@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from onehall.contracts import typed
+from onehall.contracts.actors import is_company
 from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -61,13 +62,15 @@ def save(tx: Transaction, contact_details: Mapping[str, ContactDetails]) -> None
 
 def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
     """Return the contact details of these cases, with one statement. The saved ones take precedence over those of the
-    form, until the applicant has sent the form again."""
+    form, until the applicant has sent the form again. A company's form does not count: it may have the phone and
+    the home of an employee who has left."""
     schemas = {case.number: tx.item(case.item, case.item_version).description["form"] for case in cases}
+    of_companies = {case.number for case in cases if is_company(case.applicant)}
     found = {}
     for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():
         plain = tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()) if content else None
         saved = ContactDetails(**json.loads(plain)) if plain else ContactDetails()
-        facts = of_answers(CASE, schemas[number], form).facts
+        facts = {} if number in of_companies else of_answers(CASE, schemas[number], form).facts
         from_form = ContactDetails(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
         first, second = (from_form, saved) if is_corrected else (saved, from_form)
         postal = " ".join((first.postal or second.postal).split())

@@ -17,6 +17,7 @@ _FILES = text(
         OR joint = ANY (CAST(:joint AS text[]))
     """
 )
+_UPLOADS = text("UPDATE attachments SET uploaded_by = :account WHERE uploaded_by = :former")
 _RESULTS = text("UPDATE results SET holder = :account WHERE holder = :former")
 _EVIDENCE = text(
     """
@@ -35,5 +36,5 @@ def merge_accounts(session: Session, previous: str, account: str, drafts: Collec
         "joint": moved.joint,
         "numbers": [number for number, _ in moved.cases],
     }
-    for statement in (_FILES, _RESULTS, _EVIDENCE, _CHECKS):
+    for statement in (_FILES, _UPLOADS, _RESULTS, _EVIDENCE, _CHECKS):
         session.execute(statement, values)

@@ -203,7 +203,7 @@ class ExchangedToken:
 
     `details` say to what the permission is limited (RFC 9396, section 9.1). At a counter, `hall` is the hall where the
     clerk works, `visit` is the hash of a secret that belongs to the citizen's visit, and `checks` say how the clerk
-    made sure who the person is (`contracts.actors.CHECKS`).
+    made sure who the person is (`contracts.actors.CHECKS`). `visitor` is that person if the subject is their company.
     """
 
     subject: str
@@ -214,6 +214,7 @@ class ExchangedToken:
     details: dict[str, Any] | None = None
     visit: str | None = None
     checks: Collection[str] = ()
+    visitor: str | None = None
 
 
 def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: ExchangedToken) -> dict[str, Any]:
@@ -235,6 +236,8 @@ def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: E
         claims["hall"] = exchange.hall
     if exchange.checks:
         claims["checks"] = list(exchange.checks)
+    if exchange.visitor is not None:
+        claims["visitor"] = exchange.visitor
     if exchange.details is not None:
         claims["authorization_details"] = [exchange.details]
     life = _Life(provider.now, provider.dpop_jkt, EXCHANGED_LIFETIME)

@@ -87,10 +87,10 @@ def handler():
 
 @pytest.fixture
 def number(do, handler):
-    """A case that one member has drafted, and another has filed."""
+    """A case that a colleague of `handler` has filed."""
     draft = str(uuid.uuid4())
     do(replace(handler, act="a"), drafts.begin_draft, draft, "food", A, {})
-    return do(handler, submission.submit_draft, draft)["number"]
+    return do(replace(handler, act="a"), submission.submit_draft, draft)["number"]
 
 
 def test_a_colleague_takes_over_and_the_company_gets_the_certificate(do, handler, number):
@@ -120,13 +120,13 @@ def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expe
     assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form, None))["named"] == expected
 
 
-def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(do, handler):
+def test_a_colleague_corrects_without_reading_the_handlers_id_number(do, handler):
     draft, whole = str(uuid.uuid4()), A["documents"][0][1]
     do(replace(handler, act="a"), drafts.begin_draft, draft, "paperless", A, {})
     assert [each["named"] for each in do(handler, list_drafts)["items"]] == [NAME]
     shown = do(handler, get_draft, draft)["draft"]
     saved = do(handler, drafts.save_draft, draft, None, shown["form"], 0)
-    number = do(handler, submission.submit_draft, draft)["number"]
+    number = do(replace(handler, act="a"), submission.submit_draft, draft)["number"]
     do(OFFICER, case_actions.act_on_case, number, "request_correction", note="sign it")
     case, file = do(handler, case_file.get_case, number), do(handler, case_file.get_case_file, number)
     assert whole not in str([shown, saved, case, file | {"item": None}])
@@ -138,12 +138,6 @@ def test_a_colleague_files_and_corrects_without_reading_the_handlers_id_number(d
     assert change["changed"] == ["full_name"]
     assert whole not in str(change)
     assert do(OFFICER, case_file.get_answer_changes, number)["items"][0]["before"]["id_number"] == whole
-
-
-def test_a_number_that_is_being_typed_comes_back_as_it_is(do, handler):
-    draft, typed = str(uuid.uuid4()), {"id_number": "44052418"}
-    do(replace(handler, act="a"), drafts.begin_draft, draft, "food", A, {})
-    assert do(handler, drafts.save_draft, draft, None, typed, 1)["changed"] == typed
 
 
 def test_a_new_form_has_nothing_of_a_colleague(do, handler, number):

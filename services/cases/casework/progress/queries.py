@@ -118,8 +118,6 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
         | {"named": named.get(case.number), "helpers": helpers.get(case.number, {})}
         # the postal address itself is only for the officer who prints a letter
         | {"phone": own[case.number].mobile, "has_postal_address": bool(own[case.number].postal)}
-        # the number in a company's form may be that of a handler who has left
-        | ({"phone": ""} if is_company(case.applicant) else {})
         | {"halls": {hall.code: hall.name for hall in tx.places.halls_for(case.region)}}
         | (lateness_view(case, tx.calendars.of(case.region), tx.now, officers) if case.number in late else {})
         for case in cases

@@ -178,10 +178,11 @@ def _joint(tx: Transaction, number: object) -> UploadTarget:
 
 
 def require(tx: Transaction, attachment_id: object, *, for_update: bool = False) -> Attachment:
-    """Return the attachment. Raise `NotFound` if it does not exist, was abandoned, or if the id is malformed."""
+    """Return the attachment. Raise `NotFound` if it does not exist, was abandoned, is a colleague's private file, or
+    if the id is malformed."""
     known = draft_access.parse_id(attachment_id)
     found = store.load(tx.session, tx.ciphers.files, known, for_update=for_update) if known else None
-    if found is None:
+    if found is None or found.is_withheld_from(tx.actor.member):
         raise NotFound("attachment", str(attachment_id)[:64])
     return found
 

@@ -8,6 +8,7 @@ id of that row. So a crash never leaves stored bytes that belong to no row.
 from __future__ import annotations
 
 import uuid
+from dataclasses import replace
 from typing import Any
 
 from chassis.db.cooldown_keys import key_of
@@ -22,7 +23,7 @@ from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core import draft_access
 from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments import domain, store
+from services.cases.documents.attachments import domain, private_files, store
 from services.cases.documents.attachments.access import (
     UploadTarget,
     for_answer,
@@ -81,6 +82,9 @@ def begin_attachment(
     size = _require_length(length)
     _require_quota(tx, upload_target, document_rules, size, uploading=uploading, unfiled=unfiled)
     attachment = _new_attachment(tx, upload_target, document_rules.code, named, size)
+    if member := tx.actor.member:
+        is_private = private_files.is_private_document(tx, upload_target.item, upload_target.item_version, document)
+        attachment = replace(attachment, uploaded_by=member, is_private=is_private)
     store.insert(tx.session, tx.ciphers.files, attachment, metadata, key_hash)
     return to_check_view(attachment, document_rules)
 

@@ -174,12 +174,14 @@ def attach_to_case(
     """
     if draft is not None and joint is not None:
         documents = list(domain.documents_of(item))
-        store.bind_joint(session, draft, filing.applicant, documents, number=number, joint=joint)
+        store.bind_joint(
+            session, draft, filing.applicant, documents, number=number, joint=joint, member=filing.by.member
+        )
     elif draft is not None:
         applicable = (
             list(domain.documents_of(item)) if conditional_documents.has_conditions(filing.item.description) else None
         )
-        store.bind(session, draft, filing.applicant, number, applicable)
+        store.bind(session, draft, filing.applicant, number, applicable, filing.by.member)
     if filing.documents:
         _attach_named(session, filing, item, filing.documents, number=number, joint=joint)
 
@@ -200,7 +202,9 @@ def _require_named(
     Raise `InvalidInput` with an error for each upload that cannot be used. The list may also name uploads of the draft
     that became this case: those are attached already.
     """
-    named = store.lock_named(session, filing.uploader, item["code"], ids, number=number, joint=joint)
+    named = store.lock_named(
+        session, filing.uploader, item["code"], ids, number=number, joint=joint, member=filing.by.member
+    )
     documents = domain.documents_of(item)
     found = [(each.document, each.status, each.fault) if (each := named.get(id_)) else (None, "", None) for id_ in ids]
     errors = [
@@ -312,7 +316,7 @@ def as_checked(attachment: Attachment, outcome: dict[str, Any]) -> Attachment:
 
 def list_existing(tx: Transaction, upload_target: UploadTarget) -> list[Attachment]:
     if upload_target.draft is not None:
-        return store.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft)
+        return store.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft, tx.actor.member)
     if upload_target.joint is not None:
         return store.list_of_joint(tx.session, tx.ciphers.files, upload_target.joint)
     return store.list_of_case(tx.session, tx.ciphers.files, upload_target.number or "")

@@ -96,6 +96,8 @@ class Attachment:
     `added_by` is the official of a department's own system who has handed in the file, or None if it is the
     applicant's. While it arrives, this is the system. In a result file, `applicant` is the uploader, and `added_by` may
     be an officer.
+
+    `uploaded_by` is the member who has handed in a company's file. If it `is_private`, it shows their ID document.
     """
 
     id: str
@@ -117,6 +119,12 @@ class Attachment:
     joint: str | None = None
     answers: int | None = None
     added_by: str | None = None
+    uploaded_by: str | None = None
+    is_private: bool = False
+
+    def is_withheld_from(self, member: str | None) -> bool:
+        """`member` is None for staff, and for everybody else who does not act for a company."""
+        return self.is_private and member not in (None, self.uploaded_by)
 
     @property
     def is_result(self) -> bool:

@@ -15,7 +15,7 @@ from onehall.contracts.events import CaseDocumentMoved
 from services.cases.core import locking_and_history
 from services.cases.core import store as case_store
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments import domain, store
+from services.cases.documents.attachments import domain, private_files, store
 from services.cases.documents.attachments.access import UploadTarget, require, require_mine, require_target
 from services.cases.documents.attachments.commands import as_checked, list_existing, require_document
 from services.cases.documents.attachments.domain import Attachment, Document
@@ -58,7 +58,7 @@ def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome:
         file = require(tx, attachment_id)
     store.lock_and_get_usage(tx.session, file.applicant)
     move = _require_movable(tx, file, document)
-    moved = replace(as_checked(file, outcome), document=document)
+    moved = replace(as_checked(move.file, outcome), document=document)
     if file.document == document or moved.status != domain.CLEAN:
         return attachment_view(file)
     store.move(tx.session, moved, tx.now)
@@ -83,6 +83,9 @@ def _require_movable(tx: Transaction, file: Attachment, document: str) -> _Move:
     document_rules = require_document(tx, upload_target, document)
     others = [each for each in list_existing(tx, upload_target) if each.id != file.id]
     domain.require_quota(document_rules, others, file.length)
+    if file.uploaded_by is not None:
+        is_private = private_files.is_private_document(tx, upload_target.item, upload_target.item_version, document)
+        file = replace(file, is_private=is_private)
     return _Move(file, document_rules, case, role)
 
 

@@ -14,7 +14,7 @@ from onehall.contracts import access as access_terms
 from services.cases.core import access_log
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments import domain, joint_documents, store
+from services.cases.documents.attachments import domain, joint_documents, private_files, store
 from services.cases.documents.attachments.access import require_target
 from services.cases.documents.attachments.views import to_check_view
 
@@ -42,6 +42,8 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
         tx.session, tx.ciphers.files, Scope(upload_target.applicant, tx.actor.mandate), tx.now - MAX_AGE
     ):
         if file.number == upload_target.number:
+            continue
+        if not private_files.may_reuse(tx.actor, file):
             continue
         described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
         code = codes_by_proofs.get(_proofs_of(described.get(file.document, {})))

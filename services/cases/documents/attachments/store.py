@@ -61,9 +61,11 @@ _WRITTEN = {
 }
 _COLUMNS = ", ".join(_READ.get(name, name) for name in _NAMES)
 _LOAD = f"SELECT {_COLUMNS} FROM attachments WHERE id = CAST(:id AS uuid) AND status <> 'abandoned'"  # noqa: S608
+# the opposite of `Attachment.is_withheld_from`
+_NOT_WITHHELD = "(is_private AND uploaded_by <> CAST(:member AS text)) IS NOT TRUE"
 _LIST_OF_DRAFT = text(
     f"SELECT {_COLUMNS} FROM attachments"  # noqa: S608
-    " WHERE draft = CAST(:draft AS uuid) AND status <> 'abandoned' ORDER BY created_at, id"
+    f" WHERE draft = CAST(:draft AS uuid) AND status <> 'abandoned' AND {_NOT_WITHHELD} ORDER BY created_at, id"
 )
 # a part also gets the files of its joint case; the reader leaves out documents that the part does not ask for
 _OF_CASE = "(number = :number OR joint = (SELECT joint FROM cases WHERE number = :number))"
@@ -155,7 +157,8 @@ _CHECKED = text(
 _MOVE = text(
     """
     UPDATE attachments SET document = :document, parts = CAST(:parts AS jsonb), length = :length, received = :length,
-        media_type = :media_type, sha256 = decode(CAST(:sha256 AS text), 'hex'), expires_at = :now
+        media_type = :media_type, sha256 = decode(CAST(:sha256 AS text), 'hex'), expires_at = :now,
+        is_private = :is_private
     WHERE id = CAST(:id AS uuid)
     """
 )
@@ -166,32 +169,32 @@ _ABANDON = text("UPDATE attachments SET status = 'abandoned', checking_until = N
 _SET_ASIDE = text("UPDATE attachments SET document = :prefix || document WHERE id = CAST(:id AS uuid)")
 # a file keeps its draft's id until the draft is deleted; if no case has taken it over by then, it belongs to nothing
 _BIND = text(
-    """
+    f"""
     UPDATE attachments SET number = :number, draft = NULL
     WHERE draft = CAST(:draft AS uuid) AND applicant = :applicant AND status IN ('uploading', 'received', 'clean')
     AND EXISTS (SELECT FROM drafts d JOIN cases c ON c.item = d.item WHERE d.id = draft AND c.number = :number)
-    AND (CAST(:documents AS text[]) IS NULL OR document = ANY(:documents))
-    """
+    AND (CAST(:documents AS text[]) IS NULL OR document = ANY(:documents)) AND {_NOT_WITHHELD}
+    """  # noqa: S608
 )
 _BIND_JOINT = text(
-    """
+    f"""
     UPDATE attachments SET number = :number, joint = :joint, draft = NULL
     WHERE draft = CAST(:draft AS uuid) AND applicant = :applicant AND status IN ('uploading', 'received', 'clean')
     AND EXISTS (SELECT FROM drafts d JOIN joint_cases j ON j.item = d.item WHERE d.id = draft AND j.number = :joint)
-    AND document = ANY(:documents)
-    """
+    AND document = ANY(:documents) AND {_NOT_WITHHELD}
+    """  # noqa: S608
 )
 # finds named uploads that are in one of the applicant's drafts of the item, or already in the case
 _LOCK_NAMED = text(
-    """
+    f"""
     SELECT CAST(id AS text) AS id, document, length, status, fault, number FROM attachments
     WHERE id = ANY(CAST(:ids AS uuid[])) AND applicant = :applicant AND status <> 'abandoned'
     AND (
         number = :number OR joint = :joint
         OR draft IN (SELECT id FROM drafts WHERE applicant = :applicant AND item = :item)
-    )
+    ) AND {_NOT_WITHHELD}
     ORDER BY id FOR UPDATE
-    """
+    """  # noqa: S608
 )
 _COUNTED = text(
     "SELECT document, length FROM attachments"
@@ -258,8 +261,9 @@ def load(session: Session, cipher: DataCipher, attachment_id: str, *, for_update
     return None if row is None else _from_row(row, cipher)
 
 
-def list_of_draft(session: Session, cipher: DataCipher, draft: str) -> list[Attachment]:
-    return [_from_row(row, cipher) for row in session.execute(_LIST_OF_DRAFT, {"draft": draft})]
+def list_of_draft(session: Session, cipher: DataCipher, draft: str, member: str | None) -> list[Attachment]:
+    """A member gets no colleague's private files, and so is asked for their own."""
+    return [_from_row(row, cipher) for row in session.execute(_LIST_OF_DRAFT, {"draft": draft, "member": member})]
 
 
 def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[Attachment]:
@@ -419,21 +423,39 @@ def set_aside(session: Session, attachment_id: str, sequence: int) -> None:
     session.execute(_SET_ASIDE, {"id": attachment_id, "prefix": f"{domain.REMOVED_PREFIX}{sequence}."})
 
 
-def bind(session: Session, draft: str, applicant: str, number: str, documents: list[str] | None = None) -> None:
+def bind(
+    session: Session, draft: str, applicant: str, number: str, documents: list[str] | None, member: str | None
+) -> None:
     """Move the files of the draft to the case: all, or those of these `documents`."""
-    session.execute(_BIND, {"documents": documents, "draft": draft, "applicant": applicant, "number": number})
+    session.execute(
+        _BIND, {"documents": documents, "draft": draft, "applicant": applicant, "number": number, "member": member}
+    )
 
 
 def bind_joint(
-    session: Session, draft: str, applicant: str, documents: Sequence[str], *, number: str, joint: str
+    session: Session,
+    draft: str,
+    applicant: str,
+    documents: Sequence[str],
+    *,
+    number: str,
+    joint: str,
+    member: str | None,
 ) -> None:
     """Move the draft's files for these documents to the joint case. `number` is one of its parts."""
     values = {"draft": draft, "applicant": applicant, "documents": list(documents), "number": number, "joint": joint}
-    session.execute(_BIND_JOINT, values)
+    session.execute(_BIND_JOINT, values | {"member": member})
 
 
 def lock_named(
-    session: Session, applicant: str, item: str, ids: Sequence[str], *, number: str, joint: str | None
+    session: Session,
+    applicant: str,
+    item: str,
+    ids: Sequence[str],
+    *,
+    number: str,
+    joint: str | None,
+    member: str | None,
 ) -> dict[str, Row[Any]]:
     """Lock and return the named uploads that are in the applicant's drafts of the item, in the case or in the joint
     case.
@@ -441,7 +463,7 @@ def lock_named(
     Each row has `document`, `length`, `status`, `fault` and `number`.
     """
     values = {"ids": list(ids), "applicant": applicant, "item": item, "number": number, "joint": joint}
-    return {row.id: row for row in session.execute(_LOCK_NAMED, values)}
+    return {row.id: row for row in session.execute(_LOCK_NAMED, values | {"member": member})}
 
 
 def list_counted(session: Session, *, number: str, joint: str | None) -> list[tuple[str, int]]:

@@ -29,6 +29,14 @@ def attachment_view(attachment: Attachment) -> AttachmentView:
     }
 
 
+def listed_view(attachment: Attachment, member: str | None) -> AttachmentView:
+    """A member learns only that a colleague's private file was handed in. Its name may be the ID number."""
+    view = attachment_view(attachment)
+    if attachment.is_withheld_from(member):
+        view.update({"name": "", "sha256": None, "is_withheld": True})
+    return view
+
+
 def to_check_view(attachment: Attachment, document: Document | None) -> dict[str, Any]:
     """Return an attachment for the gateway, which checks the file.
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from onehall.contracts import access
-from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.authorization import Target, is_applicant, may_file
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import Known
@@ -57,11 +57,15 @@ def known_answers(
     # a company's earlier forms have the personal data of other handlers
     earlier = () if applicant.is_company else _stated(tx, applicant.subject)
     stated = [each for each in earlier if applicant_facts.is_about(each, own)]
-    allowed = None if tx.actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
-    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+    found = fill(offered, [*own, *stated], given, list_allowed_facts(tx.actor), is_ahead=is_ahead)
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found
+
+
+def list_allowed_facts(actor: Actor) -> frozenset[str] | None:
+    """Return the facts that the actor's client may receive, or None for all."""
+    return None if actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
 
 
 def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:

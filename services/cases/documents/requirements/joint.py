@@ -40,7 +40,7 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     seen = store.list_seen(tx.session, joint)
     fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, joint, parts))
     return {
-        "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes),
+        "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes, member=tx.actor.member),
         "asked_documents": item["documents"],
     }
 

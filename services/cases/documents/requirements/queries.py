@@ -50,7 +50,13 @@ def list_documents(
             form, history = cases.load_form(tx.session, case.number), cases.load_history(tx.session, case.number)
             item = resolve_for_case(item, form, files, history, fetched_codes)
         return documents_view(
-            item, files, *declared_and_demanded, seen, fetched_codes, is_identified=case.is_identified
+            item,
+            files,
+            *declared_and_demanded,
+            seen,
+            fetched_codes,
+            is_identified=case.is_identified,
+            member=tx.actor.member,
         )
     upload_target = access.require_target(tx, target)
     if upload_target.is_answer_photo:
@@ -63,7 +69,7 @@ def list_documents(
         return shown
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DRAFT)
     described = tx.item(upload_target.item, upload_target.item_version)
-    files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "", tx.actor.member)
     item = joint_documents.described(tx.catalogue, described)
     if described.is_joint and joint_documents.has_conditions(tx.catalogue, described):
         item = joint_documents.described(tx.catalogue, described, answers_of(upload_target.draft or ""))

@@ -9,7 +9,7 @@ from chassis.domain.case_responses import DocumentsView, DocumentView
 from onehall.contracts.questions import ApplicableDocument, Document, conditional_documents
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment, declarable, printed_in
-from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.attachments.views import attachment_view, listed_view
 from services.cases.documents.declarations.domain import Declaration, active_documents
 from services.cases.documents.declarations.views import declaration_view
 from services.cases.rules.workflow.correction_history import documents_seen, requests_in
@@ -24,11 +24,12 @@ def documents_view(
     fetched: Collection[str] = (),
     *,
     is_identified: bool = False,
+    member: str | None = None,
 ) -> DocumentsView:
     """Return the documents of an application: each one with its files, and the codes of those that are missing.
 
     `declared` are the declarations that replace documents. Documents in `fetched` are not missing, and neither is the
-    ID card of an applicant who `is_identified`.
+    ID card of an applicant who `is_identified`. `member` is the reader, if they act for a company.
 
     In the result, `declarable` has the documents that may still be declared. Documents that staff have `demanded`, or
     whose originals they have `seen`, are not among them.
@@ -47,7 +48,7 @@ def documents_view(
             "legacy_types": list(document.legacy_types),
             "most": document.max_files,
             "most_bytes": document.max_bytes,
-            "files": [attachment_view(each) for each in attachments if each.document == document.code],
+            "files": [listed_view(each, member) for each in attachments if each.document == document.code],
         }
         for document in domain.documents_of(item).values()
     ]
@@ -91,8 +92,8 @@ def resolve_for_case(
     return resolved
 
 
-def uploads_by_rule(rules: list[dict[str, Any]], files: Sequence[Attachment]) -> list[DocumentView]:
-    views = documents_view({"documents": rules}, files)["asked"]
+def uploads_by_rule(rules: list[dict[str, Any]], files: Sequence[Attachment], member: str | None) -> list[DocumentView]:
+    views = documents_view({"documents": rules}, files, member=member)["asked"]
     for view in views:
         view["files"] += [attachment_view(each) for each in files if each.document.startswith(f"{view['code']}--")]
     return views

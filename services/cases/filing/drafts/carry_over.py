@@ -36,6 +36,11 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
             entries[key] = entry
     carried = {key: entry.value for key, entry in entries.items()}
     left = {key: value for key, value in draft.answers.items() if not is_whole(value, carried.get(key))}
+    members = draft.members
+    if members is not None:
+        # colleagues have answered the previous questions, so their facts are filled in again
+        prefilled = tuple(member for member in members.prefilled if member == members.current)
+        members = replace(members, prefilled=prefilled, set_aside={})
     return replace(
         draft,
         item_version=version,
@@ -44,6 +49,7 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
         updated_at=at,
         expires_at=at + TTL,
         entries=entries,
+        members=members,
         left_over={**draft.left_over, **left},
         left_over_versions={**draft.left_over_versions, **dict.fromkeys(left, draft.item_version)},
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import uuid
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -25,7 +26,7 @@ from services.cases.documents.applicant_identity.requirement import require_veri
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts import domain, member_answers, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
@@ -64,9 +65,8 @@ def save_draft(
     """
     applicant = roles.applicant_of(tx.actor)
     values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
-    before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
+    before = lock_draft(tx, draft_access.require_id(draft_id))
     draft = before or _begin(tx, draft_id, item, base, item_version)
-    _require_mine(tx.actor, draft)
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
     if masked := handler_id_masking.masked_fields(tx, offered):
@@ -135,7 +135,8 @@ def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, i
     max_drafts = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
     if draft_count >= max_drafts:
         raise TooManyDrafts(max_drafts)
-    return domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
+    draft = domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
+    return replace(draft, members=domain.Members.only(applicant.member)) if applicant.member else draft
 
 
 def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
@@ -147,6 +148,12 @@ def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
         # the id is another person's draft, or a second browser tab has just begun the same draft
         raise NotFound("draft", draft.id)
     _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+
+
+def join_draft(tx: Transaction, draft_id: str, account: Mapping[str, Any] | None) -> None:
+    """Fill in the facts of a member who opens a colleague's draft for the first time."""
+    before = require_draft(tx, draft_id)
+    _persist(tx, member_answers.prefill(tx, before, account), before)
 
 
 def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
@@ -172,9 +179,10 @@ def delete_draft(tx: Transaction, draft_id: str) -> None:
 def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
     """Return the draft and lock it for this transaction. Return None if it was filed, was deleted or never existed."""
     draft = store.lock(tx.session, tx.ciphers.drafts, draft_id, roles.applicant_of(tx.actor).subject)
-    if draft is not None:
-        _require_mine(tx.actor, draft)
-    return draft
+    if draft is None:
+        return None
+    _require_mine(tx.actor, draft)
+    return member_answers.switch_to_actor(tx, draft)
 
 
 def require_draft(tx: Transaction, draft_id: str) -> Draft:
@@ -206,6 +214,7 @@ def lock_application(
         return None
     if revision is not None and revision != draft.revision:
         raise DraftChanged(draft.id, draft.revision)
+    draft = member_answers.prefill(tx, draft, tx.account)
     answers = validation.only_asked(draft.form, tx.item(draft.item, draft.item_version).validator)
     return Application(
         item=draft.item,

@@ -90,6 +90,23 @@ class Entry:
 
 
 @dataclass(frozen=True, slots=True)
+class Members:
+    """Whose personal answers a company's draft has (`member_answers`).
+
+    Those of `current` are among its entries, and those of the others are `set_aside`. `prefilled` are the members whose
+    facts are not filled in again.
+    """
+
+    current: str
+    prefilled: tuple[str, ...]
+    set_aside: Mapping[str, Mapping[str, Entry]]
+
+    @classmethod
+    def only(cls, member: str) -> Members:
+        return cls(member, (member,), {})
+
+
+@dataclass(frozen=True, slots=True)
 class Draft:
     """A form that is still being filled in, in the version of the item with which it was begun.
 
@@ -117,6 +134,7 @@ class Draft:
     had added and removed before any save arrived has no tombstone, so only this keeps a late save from adding it."""
     left_over_versions: Mapping[str, int] = field(default_factory=dict)
     """The version of the item that has the words of each answer in `left_over`."""
+    members: Members | None = None
 
     @property
     def answers(self) -> dict[str, Any]:

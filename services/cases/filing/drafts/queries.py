@@ -24,7 +24,7 @@ from services.cases.documents.evidence.views import fetched_in
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import queries as document_queries
 from services.cases.documents.requirements.views import documents_view
-from services.cases.filing.drafts import evidence, store
+from services.cases.filing.drafts import evidence, member_answers, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.existing_applications import list_existing
@@ -71,13 +71,14 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
-    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id)
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id, tx.actor.member)
     where = {
         "region_name": tx.places.name_of(item.region),
         **district_selection.choice_view(tx.catalogue, item.code, tx.places.name_of),
     }
     return {
         "draft": draft_view(draft, tx),
+        "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),
         "documents": documents_view(
@@ -120,4 +121,4 @@ def load_draft(tx: Transaction, draft_id: str) -> Draft:
         raise not_found(tx, known)
     if not may_file(tx.actor, draft.item):
         raise NotFound("draft", draft_id)
-    return draft
+    return member_answers.switch_to_actor(tx, draft)

@@ -18,6 +18,7 @@ from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
+from services.cases.documents.attachments import private_files
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import CLEAN, documents_of
 from services.cases.documents.attachments.views import to_check_view
@@ -157,4 +158,5 @@ def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mappi
         to_check_view(file, documents[file.document])
         for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)
         if file.status == CLEAN and file.document in documents and documents[file.document].source == "applicant"
+        if private_files.may_reuse(tx.actor, file)
     ]

@@ -41,6 +41,7 @@ class DraftEntrypoints(CasesBase):
         with self.transaction() as tx:
             return draft_commands.begin_draft(tx, id, item, account, form, save=save, item_version=item_version)
 
+    join_draft = rpc_in_transaction(draft_commands.join_draft)
     renew_draft = rpc_of_filer(draft_commands.renew_draft)
     delete_draft = rpc_of_filer(draft_commands.delete_draft)
 

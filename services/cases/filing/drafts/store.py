@@ -14,7 +14,7 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.pipelining import with_next
 from services.cases.core.draft_access import ADVISORY_LOCK_SQL
-from services.cases.filing.drafts.domain import Draft, Entry
+from services.cases.filing.drafts.domain import Draft, Entry, Members
 
 # people apply twice if they forget a draft that they have begun elsewhere; cases that ended without an approval do not
 # count
@@ -32,7 +32,7 @@ FILED_AS = """
 """
 """The SQL expression for `Draft.filed_as` in a query of the table `drafts`."""
 
-_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as", "array_saves", "left_over_versions")
+_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as", "array_saves", "left_over_versions", "members")
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
 _NAMES = tuple(each.name for each in fields(Draft) if each.name not in _NON_COLUMNS)
@@ -176,6 +176,7 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
             "left_over": dict(draft.left_over),
             "left_over_versions": dict(draft.left_over_versions),
             "sources": sources,
+            "members": asdict(draft.members) if draft.members else None,
             "array_saves": dict(draft.array_saves),
             "pages": {name: each for name, each in pages.items() if each["page"]},
         },
@@ -204,7 +205,18 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         left_over=content["left_over"],
         array_saves=content.get("array_saves", {}),
         left_over_versions=content.get("left_over_versions", {}),
+        members=_read_members(content.get("members")),
     )
+
+
+def _read_members(stored: dict[str, Any] | None) -> Members | None:
+    if stored is None:
+        return None
+    set_aside = {
+        member: {name: Entry(**entry) for name, entry in entries.items()}
+        for member, entries in stored["set_aside"].items()
+    }
+    return Members(stored["current"], tuple(stored["prefilled"]), set_aside)
 
 
 def _associated_data(draft_id: str) -> bytes:

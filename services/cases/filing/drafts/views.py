@@ -11,7 +11,7 @@ from services.cases.core import handler_id_masking
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view
-from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts import domain, member_answers, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.domain import Draft, Merge
 from services.cases.filing.drafts.left_over import mask_left_over
@@ -57,7 +57,7 @@ def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     that an earlier renewal left. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
     filled in automatically, and not changed since, to the source of their value.
     """
-    masked = handler_id_masking.masked_fields(tx, tx.item(draft.item, draft.item_version))
+    masked = member_answers.list_masked_fields(tx, draft)
     return {
         **listed_view(draft, tx),
         "form": handler_id_masking.mask(masked, _with_computed(draft, tx)),
@@ -73,12 +73,14 @@ def saved_view(merge: Merge, tx: Transaction, base: int, sent: dict[str, Any]) -
     `base`."""
     draft = merge.draft
     item = tx.item(draft.item, draft.item_version)
-    masked = handler_id_masking.masked_fields(tx, item)
+    masked = member_answers.list_masked_fields(tx, draft)
     typed = {name: as_meant(item.form.questions[name].schema, sent.get(name)) for name in masked}
 
     def shown(answers: dict[str, Any]) -> dict[str, Any]:
         # a page would replace a number that is being typed by its mask
-        return handler_id_masking.mask([name for name in masked if answers.get(name) != typed[name]], answers)
+        return handler_id_masking.mask(
+            {name: masked[name] for name in masked if answers.get(name) != typed[name]}, answers
+        )
 
     conflicts: list[DraftConflict] = [
         {

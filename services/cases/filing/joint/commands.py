@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, joint_case_file
-from services.cases.core import draft_access
+from services.cases.core import draft_access, handler_id_masking
 from services.cases.core.form_versions import store as form_versions
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import Part, Progress
@@ -111,10 +111,12 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
         status = part.case.status if part.case else progress.state
         raise ActionNotAllowed("correct", status, actions)
     item = tx.item(part.item, part.item_version)
+    before, _ = store.load_held(tx.session, number, part.item)
+    if isinstance(form, dict):
+        form = handler_id_masking.unmask(handler_id_masking.masked_fields(tx, item), form, before)
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
-    before, _ = store.load_held(tx.session, number, part.item)
     store.save_form(tx.session, number, part.item, form)
     prefilling.update_mismatches(tx, number, item, form, joint=number)
     entry = store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)

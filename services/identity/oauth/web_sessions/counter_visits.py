@@ -112,12 +112,20 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     is_clerk = clerk is not None and CLERK in clerk.usable_roles
     if family is None or family.revoked_at is not None or clerk is None or citizen is None or not is_clerk:
         raise SessionEnded
-    if row.membership and companies.load(provider.session, row.membership, provider.now) is None:
+    member = companies.load(provider.session, row.membership, provider.now) if row.membership else None
+    if row.membership and member is None:
         raise SessionEnded
     actor = {"sub": row.clerk, "jti": f"{row.family_id}."}
     level, is_absent = level_at_counter(row.checks, citizen.assurance), AUTHORITY in row.checks
     exchanged = ExchangedToken(
-        row.subject, actor, row.scope, level, hall=clerk.hall, visit=row.secret_hash, checks=row.checks
+        row.subject,
+        actor,
+        row.scope,
+        level,
+        hall=clerk.hall,
+        visit=row.secret_hash,
+        checks=row.checks,
+        visitor=member.person if member else None,
     )
     token = issue_exchanged_token(provider, client.registration, exchanged)
     return {

@@ -7,7 +7,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import Row, text
+from sqlalchemy import Row
 
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import Actor
@@ -40,12 +40,6 @@ _FIND = Prepared(
     ORDER BY account.subject, known.kind
     """,
 )
-_MEMBERS_AT_COUNTER = text(
-    """
-    SELECT DISTINCT member.person FROM visits JOIN company_members AS member ON member.id = visits.membership
-    WHERE visits.subject = :company AND visits.clerk = :clerk AND visits.ends_at > :now
-    """
-)
 
 
 def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
@@ -54,8 +48,8 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
 
     The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
     (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
-    `language` is the one that the person chose last. For a company, these are the facts of the member who acts (none
-    at a counter), and `company` has its own.
+    `language` is the one that the person chose last. For a company, these are the facts of the member who acts,
+    also at a counter. Only `postal_address` and `company` are its own.
 
     `verification` says who has confirmed the person's identity, or is None. `agent` has the name and the verification
     of the guardian, agent or company's member who acts.
@@ -67,32 +61,27 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
 
 def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str, Any] | None]:
     """Return what `get_known_facts` returns, for several callers at once. This needs only one statement in the
-    database, and one more for each company (two at a counter)."""
-    subjects = [actor.hand if actor.is_company and actor.speaks_for_applicant else actor.subject for actor in actors]
+    database, and one more for each company."""
+    subjects = [actor.subject for actor in actors]
     absent = [actor.subject for actor in actors if actor.is_absent]
-    agents = [_find_agent(tx, actor) for actor in actors]
+    agents = [_find_agent(actor) for actor in actors]
     wanted = [*subjects, *filter(None, agents)]
     rows = _FIND.execute(tx.session, {"subjects": wanted, "absent": absent, "documents": list(DOCUMENTS)}).all()
     known = {subject: _facts(tx, list(found)) for subject, found in groupby(rows, attrgetter("subject"))}
     results = []
     for actor, subject, agent in zip(actors, subjects, agents, strict=True):
-        facts = _with_company(tx, actor, known.get(subject))
+        facts = known.get(subject)
+        if facts is not None and actor.is_company:
+            facts = _describe_company(tx, subject, facts, known.get(agent))
         if facts is not None and agent in known:
             facts = facts | {"agent": Person(name=known[agent]["name"], verification=known[agent]["verification"])}
         results.append(facts)
     return results
 
 
-def _find_agent(tx: Transaction, actor: Actor) -> str | None:
+def _find_agent(actor: Actor) -> str | None:
     """Return the account of the person who acts for the applicant. A clerk only types what somebody else says."""
-    if actor.channel != "hall":
-        return actor.act
-    if not actor.is_company:
-        return None
-    visit = {"company": actor.subject, "clerk": actor.act, "now": tx.now}
-    members = tx.session.execute(_MEMBERS_AT_COUNTER, visit).scalars().all()
-    # the actor does not name its visit, so with two open ones the member is unknown
-    return str(members[0]) if len(members) == 1 else None
+    return actor.member if actor.channel == "hall" else actor.act
 
 
 def _verification(rows: Sequence[Row[Any]]) -> Verification | None:
@@ -106,12 +95,12 @@ def _verification(rows: Sequence[Row[Any]]) -> Verification | None:
     return {"method": document.method, "at": document.verified_at.isoformat()}
 
 
-def _with_company(tx: Transaction, actor: Actor, facts: dict[str, Any] | None) -> dict[str, Any] | None:
-    if facts is None or not actor.is_company:
-        return facts
-    # at a counter these are of the company's account, and must not pass for a person's
-    personal = facts if actor.speaks_for_applicant else facts | {"name": "", "postal_address": None}
-    return personal | {"company": companies.get_facts(tx.session, actor.subject)}
+def _describe_company(
+    tx: Transaction, company: str, own: dict[str, Any], member: dict[str, Any] | None
+) -> dict[str, Any]:
+    # the name of the company's account must not pass for a person's
+    personal = member or own | {"name": ""}
+    return personal | {"postal_address": own["postal_address"], "company": companies.get_facts(tx.session, company)}
 
 
 def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:

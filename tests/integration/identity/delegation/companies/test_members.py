@@ -222,8 +222,13 @@ def test_a_clerk_acts_for_the_company_of_an_unrestricted_member(driver, owner, c
     secret = visit(handler, handler.id)
     claims = claims_of(provide(driver, counter_visits.get_visit, secret)["access_token"])
     assert (claims["sub"], claims["act"]["sub"]) == (company, clerk.subject)
-    facts = run(driver, Actor(company, "hall", "hall", act=clerk.subject, acr=3), prefill_facts.get_known_facts)
-    assert facts["agent"]["name"] == "张三"
+    facts = run(
+        driver,
+        Actor(company, "hall", "hall", act=clerk.subject, acr=3, visitor=claims["visitor"]),
+        prefill_facts.get_known_facts,
+    )
+    assert facts["agent"]["name"] == facts["name"] == "张三"
+    assert facts["documents"] == [["id_number", handler.number]]
     assert "张三" in [each["name"] for each in owner.do(queries.list_access_log, owner.id)["items"]]
     owner.do(members.end, handler.id)
     with pytest.raises(SessionEnded):

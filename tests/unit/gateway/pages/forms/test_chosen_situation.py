@@ -65,7 +65,7 @@ def test_correction_offers_the_documents_of_its_unsent_answers(base: str) -> Non
     )
     file = FILE | {"item": item, "case": case, "actions": ["correct"], "documents": documents_view(item, [])}
     answers = {
-        "cases.get_case_file": file | {"uploads_by_rule": uploads_by_rule(ITEM["documents"], [])},
+        "cases.get_case_file": file | {"uploads_by_rule": uploads_by_rule(ITEM["documents"], [], None)},
         "cases.act_on_case": InvalidInput(
             [{"pointer": "/documents/old-licence", "rule": "document", "value": "old-licence"}]
         ),

@@ -1,0 +1,38 @@
+"""Members share a company's files, except the scans of their own identity documents. Staff read all of them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.domain.document_name_detection import has_agent_id
+from onehall.contracts.actors import Actor
+from services.cases.catalogue.joint_parts import joint_code
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.domain import Attachment
+
+
+def is_private_document(tx: Transaction, item_code: str, version: int, code: object) -> bool:
+    """Return whether this document of an item or a bundle shows the agent's identity document."""
+    item = tx.item(item_code, version)
+    if not item.is_joint:
+        return code in _list_private_documents(item.description)
+    return any(
+        code == joint_code(part.documents, document)
+        for part in item.parts
+        if part.item in tx.catalogue
+        for document in _list_private_documents(tx.catalogue.get(part.item).description)
+    )
+
+
+def may_reuse(actor: Actor, file: Attachment) -> bool:
+    """Any file may show something of its uploader. Releases up to 0.5 did not record who that was."""
+    return not actor.is_company or (file.uploaded_by is not None and file.uploaded_by == actor.member)
+
+
+def _list_private_documents(item: Mapping[str, Any]) -> list[str]:
+    return [
+        document["code"]
+        for document in item.get("documents", ())
+        if document.get("is_own_id") or has_agent_id(document["name"]["zh-Hans"])
+    ]
