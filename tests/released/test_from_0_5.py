@@ -25,6 +25,7 @@ from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import APP
 from tests.support.factories.sample_files import picture
 from tests.support.servers.command_line import call_command, run_command
+from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -217,5 +218,13 @@ def test_the_operator_sees_which_release_runs(platform):
     )
 
 
-def test_new_features_wait_until_the_upgrade_is_finished(platform):
+def test_new_features_wait_until_the_upgrade_is_finished(people, platform):
+    officer = people.sign_in("officer2")
+
+    def read_company():
+        party = officer.get(f"/api/v1/cases/{OF_COMPANY}").raise_for_status().json()["parties"][0]
+        return party["name"], party["state"]
+
+    assert read_company() == (COMPANY, "unknown")
     require_gates_open_at_finish(platform, open_before=["0.5"])
+    wait_until("the company is announced", lambda: read_company() == (COMPANY, "registered"))

@@ -92,11 +92,13 @@ def find_company_name(result: Result, content: Content, item: ServiceItem) -> st
 def describe_publicly(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> PublicHolder:
     if is_company(result.holder):
         return _describe_company(tx, result, content, item)
-    if list_marked(item, _OF_COMPANY).isdisjoint(content.fields):
-        return {"holder": mask(content.named)}
     # anybody can type a company's name, and the document may have no other
-    answers = {**cases.load_form(tx.session, result.number), **content.fields}
-    return {"holder": mask(facts.find_answer(item.description["form"], answers, facts.NAME)), "is_held_by_person": True}
+    if questions := list_marked(item, _OF_COMPANY):
+        answers = {**cases.load_form(tx.session, result.number), **content.fields}
+        if any(answers.get(question) for question in questions):
+            name = facts.find_answer(item.description["form"], answers, facts.NAME)
+            return {"holder": mask(name), "is_held_by_person": True}
+    return {"holder": mask(content.named)}
 
 
 def _describe_company(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> PublicHolder:

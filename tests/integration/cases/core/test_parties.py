@@ -44,6 +44,10 @@ GUIDE = {
 SOURCES = {
     "silent": {"result": {"form": "certificate", "electronic": True, "replaces_by": ["id_number"]}},
     "asking": {"applicant": ["company_name", "credit_code"]},
+    "changing": {
+        "asks": {"公司": {"firm": {"title": "名称"}, "credit_code": {"title": "代码", "known": "credit-code"}}},
+        "result": {"fields": ["firm"]},
+    },
     "supplier": {"asks": {"供货": {"credit_code": {"title": "供货商代码", "kind": "credit-code"}}}},
 }
 CATALOGUE = Catalogue(
@@ -207,6 +211,12 @@ def test_a_company_learns_of_an_outsider_but_the_case_stays_the_persons(hall):
     with pytest.raises(NotFound):
         hall.do(hall.member, case_file.get_case, number)
     assert hall.verify(hall.approve(number)).items() >= {"holder": "王**", "is_held_by_person": True}.items()
+
+
+def test_a_person_holds_a_result_that_does_not_print_the_stated_code(hall):
+    result = hall.approve(hall.file(PERSON, "changing", firm=NAME))
+    assert printed(result) == [NAME]
+    assert hall.verify(result).items() >= {"holder": "李**", "is_held_by_person": True}.items()
 
 
 def test_a_member_and_a_suppliers_code_warn_nobody(hall):
