@@ -40,7 +40,7 @@ from onehall.contracts.events import (
     TicketChanged,
     WorkShared,
 )
-from services.notify import booking_times, company_fan_out, store
+from services.notify import booking_times, recipients, store
 from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
@@ -78,6 +78,8 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
         # several parts of a joint case wait for one document, and the applicant gets one message
         return
     notice, item = envelope.id, event.item
+    if isinstance(event, CaseSubmitted) and event.joint != "-":
+        recipients.record_bundle_part(session, event, str(uuid.uuid5(JOINT_FILINGS, event.joint)))
     if isinstance(event, CaseSubmitted) and event.joint_item != "-":
         # several parts were filed at once, and the applicant gets one message about all of them: the others have the
         # same id
@@ -85,7 +87,7 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     about = (event.applicant, envelope.time, event.number, item)
     text_key, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
     message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
-    company_fan_out.add_notification(session, message, NOTIFICATION_CHANNELS)
+    recipients.add_notification(session, message, NOTIFICATION_CHANNELS)
 
 
 def _revocation(event: CaseEvent) -> str | None:
@@ -118,7 +120,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
     problem is solved."""
     event = envelope.data
     if isinstance(event, RaterEvent):
-        company_fan_out.add_notification(
+        recipients.add_notification(
             session, store.Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS
         )
         return
@@ -128,7 +130,7 @@ def notify_rater(session: Session, envelope: Envelope) -> None:
         # the citizen has ended it themselves, or has not answered in time
         return
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, event.number, event.item)
-    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def notify_of_draft(session: Session, envelope: Envelope) -> None:
@@ -138,7 +140,7 @@ def notify_of_draft(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no draft")
     successor = event.successor if isinstance(event, DraftItemWithdrawn) and event.successor != "-" else None
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, successor, event.item)
-    company_fan_out.add_notification(session, notice, DEFAULT_CHANNELS)
+    recipients.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
 def notify_of_item(session: Session, envelope: Envelope) -> None:
@@ -147,7 +149,7 @@ def notify_of_item(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ApplyNow):
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
-    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def notify_stated_company(session: Session, envelope: Envelope) -> None:
@@ -155,7 +157,7 @@ def notify_stated_company(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, CompanyStated):
         raise TypeError(f"{envelope.type} is about no company")
     notice = store.Notice(envelope.id, envelope.type, event.company, envelope.time, None, event.item)
-    company_fan_out.add_notification(session, notice, DEFAULT_CHANNELS)
+    recipients.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
 def notify_of_ticket(session: Session, envelope: Envelope) -> None:
@@ -177,9 +179,9 @@ def notify_of_ticket(session: Session, envelope: Envelope) -> None:
     notice = store.Notice(key, text_key, event.account, envelope.time, item=event.item, ticket=ticket)
     booking_times.record_change(session, event, envelope.time)
     if text_key not in YOUR_TURN:
-        company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
+        recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
     elif clock.now() - envelope.time < TURN_LIFETIME:
-        company_fan_out.add_notification(session, notice, EXTRA_CHANNELS)
+        recipients.add_notification(session, notice, EXTRA_CHANNELS)
         store.backdate_deliveries(session, notice)
 
 
@@ -189,7 +191,7 @@ def remind(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ReminderEvent):
         raise TypeError(f"{envelope.type} is no reminder")
     about = (event.applicant, envelope.time, event.number, event.item)
-    company_fan_out.add_notification(
+    recipients.add_notification(
         session, store.Notice(envelope.id, envelope.type, *about, answer_by=_answer_by(envelope)), NOTIFICATION_CHANNELS
     )
 
@@ -219,7 +221,7 @@ def notify_writer(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, MessageEvent):
         raise TypeError(f"{envelope.type} is about no message")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, event.message)
-    company_fan_out.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def welcome(session: Session, envelope: Envelope) -> None:

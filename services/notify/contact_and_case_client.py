@@ -122,13 +122,15 @@ class Directory:
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             raise DirectoryUnavailable(f"addresses of cases: {type(error).__name__}") from error
 
-    def report_reached(self, results: Mapping[str, str]) -> None:
-        """Report for at most 100 cases whether their requests are `reached`, `unreached` or `pending`. Raise
-        `DirectoryUnavailable`."""
-        report = {
+    def report_reached(self, results: Mapping[str, str], about: str | None = None) -> None:
+        """Report for at most 100 cases whether their requests are `reached`, `unreached` or `pending`. With `about`,
+        the results are those of their `question` or `decision`. Raise `DirectoryUnavailable`."""
+        report: dict[str, object] = {
             result: [number for number in results if results[number] == result]
             for result in ("reached", "unreached", "pending")
         }
+        if about:
+            report["about"] = about
         try:
             self._api.post("/api/v1/contacts/cases/reached", report).raise_for_status()
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:

@@ -79,10 +79,11 @@ _LOCK = text(
 # gets it twice. Extra channels do not count as used, because a notice disappears with one touch and may never be seen.
 # A delivery that failed on an extra channel is not replaced, because it only came in addition to the chosen channels.
 # Several events of one case keep their order. In place of a digest, its notifications are sent: of the progress of one
-# case only the newest, because a digest may list a whole week
+# case only the newest, because a digest may list a whole week. A company gets one letter for all members. If that
+# fails, it has failed for each of them
 _FALL_BACK = text(
     """
-    WITH given_up AS (
+    WITH failed AS (
         SELECT * FROM deliveries WHERE id = ANY (CAST(:ids AS uuid[])) AND event <> :digest
         UNION ALL
         SELECT * FROM deliveries AS listed WHERE listed_in = ANY (CAST(:ids AS uuid[])) AND NOT (
@@ -93,13 +94,24 @@ _FALL_BACK = text(
                   AND (newer.created_at, newer.id) > (listed.created_at, listed.id)
             )
         )
+    ), given_up AS (
+        SELECT id, event_id, event, reader.recipient, reader.on_behalf_of, channel, status, number, item, department,
+            ticket, created_at
+        FROM failed CROSS JOIN LATERAL (
+            SELECT m.recipient, m.on_behalf_of FROM messages AS m
+            JOIN company_members AS member ON member.company = m.on_behalf_of AND member.account = m.recipient
+            WHERE m.event_id = failed.event_id AND m.on_behalf_of = failed.recipient
+            UNION ALL SELECT failed.recipient, failed.on_behalf_of
+            WHERE failed.recipient IS DISTINCT FROM failed.on_behalf_of
+        ) AS reader
     )
-    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, ticket, created_at)
-    SELECT gen_random_uuid(), event_id, event, coalesce((
-            -- a letter about a company's case goes to the company, once for all members
-            SELECT own.recipient FROM messages AS own WHERE own.event_id = given_up.event_id
-                AND starts_with(own.recipient, 'company:') AND next.channel = ANY (CAST(:by_hand AS text[]))
-        ), recipient), next.channel, number, item, department, ticket,
+    INSERT INTO deliveries (
+        id, event_id, event, recipient, on_behalf_of, channel, number, item, department, ticket, created_at
+    )
+    SELECT gen_random_uuid(), event_id, event,
+        CASE WHEN next.channel = ANY (CAST(:by_hand AS text[])) AND on_behalf_of <> '' THEN on_behalf_of
+            ELSE recipient END,
+        on_behalf_of, next.channel, number, item, department, ticket,
         now() + row_number() OVER (ORDER BY created_at, id) * interval '1 microsecond'
     FROM given_up
     CROSS JOIN LATERAL (

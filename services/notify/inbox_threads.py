@@ -67,7 +67,8 @@ _OPEN = text(
         SELECT count(DISTINCT {_THREAD}) AS unread FROM messages
         WHERE recipient = :recipient AND read_at IS NULL AND id NOT IN (SELECT id FROM seen)
     )
-    SELECT CAST(front.id AS text) AS front, told.*, CAST(told.id AS text) AS name, unseen.unread
+    SELECT CAST(front.id AS text) AS front, told.*, CAST(told.id AS text) AS name, unseen.unread,
+        (SELECT name FROM company_names WHERE company = told.on_behalf_of) AS company_name
     FROM unseen CROSS JOIN fronts AS front CROSS JOIN LATERAL (
         SELECT * FROM messages AS each
         WHERE each.recipient = :recipient AND (each.at, each.id) <= (front.at, front.id)

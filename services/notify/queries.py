@@ -125,6 +125,7 @@ def _text(
         case_state,
         successor_names=names.get(row.number, {}),
         ticket=row.ticket,
+        company_name=row.company_name,
     )
     return render(topic, locale, names.get(row.item, {}), base_url, contents)
 

@@ -124,6 +124,7 @@ class Topic:
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
     text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
+    `company_name` is the company as whose member they get the message.
     """
 
     event: str
@@ -134,6 +135,7 @@ class Topic:
     is_without_sign_in: bool = False
     successor_names: ItemNames = field(default_factory=dict)
     ticket: TicketFacts | None = None
+    company_name: str | None = None
 
     @property
     def successor(self) -> str | None:
@@ -256,6 +258,9 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         # the first paragraph says what has happened, and the next one is what a list of messages shows of it
         what, _, rest = body.partition("\n\n")
         body = f"{what}\n\n{_helped(topic.event, locale, helper)}\n\n{rest}".rstrip()
+    if topic.company_name:
+        # this is no part of the template, so that operators' own texts name the company, too
+        subject = f"{topic.company_name} · {subject}"
     return Text(_one_line(subject), body)
 
 
@@ -450,6 +455,10 @@ def render_as(
     """
     if form is Form.MAIL:
         return render_mail(topic, locale, names, base_url, name, own)
+    if form is Form.NOTICE and topic.company_name:
+        # a notice is cut after a few characters, so what has happened comes first
+        notice = render_as(form, replace(topic, company_name=None), locale, names, base_url, name, own)
+        return Text(f"{notice.subject} · {_one_line(topic.company_name)}", notice.body)
     if form is not Form.PAPER and topic.case_state is not None:
         # others see the screen of a phone, so a text message names nobody
         topic = replace(topic, case_state=replace(topic.case_state, named=""))
@@ -463,6 +472,9 @@ def render_as(
         return Text(text.subject, f"{text.subject}\n{topic.link(base_url)}")
     if form is Form.SHORT and not is_whole:
         summary = _without_item_name(topic, locale, names, base_url, own)
+        if topic.is_without_sign_in and topic.company_name:
+            # a company's case has no link that opens without signing in
+            return Text(summary, f"{summary}\n{templates_of(locale).sms['counter'].render()}")
         return Text(summary, f"{summary}\n{topic.link(base_url)}")
     return text
 

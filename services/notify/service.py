@@ -20,7 +20,6 @@ from services.notify import (
     applicant_reached_reports,
     booking_times,
     commands,
-    company_fan_out,
     delivery_receipts,
     delivery_tracking,
     inbox_threads,
@@ -28,6 +27,7 @@ from services.notify import (
     queries,
     rating_invitation_lookup,
     receipt_callbacks,
+    recipients,
 )
 from services.notify.bulletins.service import BulletinEntrypoints
 from services.notify.contact_and_case_client import directory_of
@@ -104,7 +104,9 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @timer(interval=15)
     def report_reached(self) -> bool:
-        return applicant_reached_reports.report_changes(self.database, directory_of(self.settings).report_reached)
+        directory = directory_of(self.settings)
+        has_more = applicant_reached_reports.report_changes(self.database, directory.report_reached)
+        return applicant_reached_reports.report_call_tasks(self.database, directory) or has_more
 
     @on_event("ticket.changed")
     def on_ticket_changed(self, session: Session, envelope: Envelope) -> None:
@@ -145,15 +147,19 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_joined(self, session: Session, envelope: Envelope) -> None:
         commands.join_recipient(session, envelope)
 
+    @on_event("company.changed", at_once=True)
+    def on_company_changed(self, session: Session, envelope: Envelope) -> None:
+        recipients.follow_name(session, envelope)
+
     @on_event("company.members-changed", at_once=True)
     def on_company_members_changed(self, session: Session, envelope: Envelope) -> None:
-        company_fan_out.follow_members(session, envelope)
+        recipients.follow_members(session, envelope)
 
     # Version skew with 0.5: only its gateways call this, and `count_waiting` with it.
     @rpc
     def get_waiting_by_company(self) -> dict[str, int]:
         with self.database.transaction() as session:
-            return company_fan_out.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
+            return recipients.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
 
     @on_event("code.issued", at_once=True)
     def on_code_issued(self, session: Session, envelope: Envelope) -> None:

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from sqlalchemy import (
+    BigInteger,
     Boolean,
     Column,
     Date,
@@ -72,6 +73,15 @@ messages = Table(
     Column("answer_by", Date),  # the last day for the answer, if it asks for one
     Column("is_helped", Boolean, nullable=False),  # whether somebody has acted for the recipient
     Column("ticket", JSONB),
+    Column("on_behalf_of", Text),
+)
+
+company_names = Table(
+    "company_names",
+    metadata,
+    Column("company", Text, primary_key=True),
+    Column("name", Text, nullable=False),
+    Column("version", BigInteger, nullable=False),
 )
 
 deliveries = Table(
@@ -100,6 +110,7 @@ deliveries = Table(
     Column("unanswered", Integer, nullable=False),  # attempts after which nobody knew whether it was sent
     Column("correlation_id", Text),  # of the request that caused the message
     Column("ticket", JSONB),
+    Column("on_behalf_of", Text),
 )
 
 
@@ -107,7 +118,7 @@ deliveries = Table(
 class Notice:
     """What is saved when one event causes a message to one recipient. `recipient` is the id of an account. If the
     message asks for something, `answer_by` is the last day for the answer. `is_helped` says that somebody else has done
-    for the recipient what the event reports."""
+    for the recipient what the event reports. `on_behalf_of` is the company as whose member they get it."""
 
     event_id: str
     event: str
@@ -119,6 +130,7 @@ class Notice:
     answer_by: date | None = None
     is_helped: bool = False
     ticket: TicketFacts | None = None
+    on_behalf_of: str = ""
 
 
 def set_language(session: Session, subject: str, locale: str) -> None:
@@ -170,21 +182,23 @@ _ADD_NOTIFICATION = Prepared(
     ), message AS (
         INSERT INTO messages (
             id, event_id, event, recipient, number, item, department, at, answer_by, is_helped, wording, text_version,
-            ticket
+            ticket, on_behalf_of
         )
         SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event, :recipient, :number, :item, :department,
             CAST(:at AS timestamptz), CAST(:answer_by AS date), CAST(:is_helped AS boolean), :wording, (
                 SELECT version FROM message_texts AS own
                 WHERE own.event = :event AND own.channel IN ('inbox', '') AND own.published_at IS NOT NULL
                 ORDER BY own.channel DESC, own.published_at DESC, own.version DESC LIMIT 1
-            ), CAST(:ticket AS jsonb)
+            ), CAST(:ticket AS jsonb), :on_behalf_of
         FROM used WHERE channel = 'inbox'
         ON CONFLICT DO NOTHING
     )
-    INSERT INTO deliveries (id, event_id, event, recipient, channel, number, item, department, correlation_id, ticket)
+    INSERT INTO deliveries (
+        id, event_id, event, recipient, channel, number, item, department, correlation_id, ticket, on_behalf_of
+    )
     SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event,
-        CASE WHEN channel = ANY (:by_hand) THEN :letters_to ELSE :recipient END, channel, :number, :item, :department,
-        :correlation_id, CAST(:ticket AS jsonb)
+        CASE WHEN channel = ANY (:by_hand) AND :on_behalf_of <> '' THEN :on_behalf_of ELSE :recipient END,
+        channel, :number, :item, :department, :correlation_id, CAST(:ticket AS jsonb), :on_behalf_of
     FROM used WHERE channel <> 'inbox'
     ON CONFLICT DO NOTHING
     RETURNING channel
@@ -197,7 +211,7 @@ def backdate_deliveries(session: Session, notice: Notice) -> None:
     session.execute(update(deliveries).where(deliveries.c.event_id == notice.event_id).values(created_at=notice.at))
 
 
-def add_notification(session: Session, notice: Notice, channels: Sequence[str], letters_to: str | None = None) -> bool:
+def add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
     """Add a message to a person's inbox, and a pending delivery for each of `channels` on which they want this topic.
     Return whether there are new deliveries.
 
@@ -219,7 +233,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str], 
         "correlation_id": request_context.correlation_id.get(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
-    values = row | about | traits | {"channels": list(channels), "letters_to": letters_to or notice.recipient}
+    values = row | about | traits | {"channels": list(channels)}
     added = _ADD_NOTIFICATION.execute(session, values).scalars().all()
     if preference_store.LISTED_MAIL in added:
         # at the end and in order, because two transactions that notify the same people could otherwise wait for each
@@ -311,7 +325,8 @@ def add_notice(session: Session, notice: Notice, change: str, alert: str, sends:
 def list_messages(session: Session, recipient: str, after: tuple[datetime, str] | None, limit: int) -> Sequence[Any]:
     """List the messages in a person's inbox, the newest first. `after` is the time and the id of the last message on
     the previous page, if there is one."""
-    query = select(messages).where(messages.c.recipient == recipient)
+    company = select(company_names.c.name).where(company_names.c.company == messages.c.on_behalf_of)
+    query = select(messages, company.label("company_name")).where(messages.c.recipient == recipient)
     if after is not None:
         query = query.where(tuple_(messages.c.at, messages.c.id) < after)
     return session.execute(query.order_by(messages.c.at.desc(), messages.c.id.desc()).limit(limit)).all()

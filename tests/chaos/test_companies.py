@@ -9,7 +9,7 @@ import pytest
 from cli.demo.oidc_client import Client, exchange, sign_in
 from cli.demo.stories import PASSWORD, SECRET
 from services.identity.demo import PARTICULARS
-from services.notify.preferences.topics import NEW_REPRESENTATIVE
+from services.notify.preferences.topics import NEW_REPRESENTATIVE, REPRESENTATIVE_REPLACED
 from tests.chaos.support.faults import readiness, replaced_process
 from tests.support.factories.companies import new_credit_code
 from tests.support.servers.processes import SLOW, Failpoint, kill, wait_until
@@ -103,5 +103,8 @@ def test_there_is_one_representative_and_each_member_is_notified_once(
         sorted(names[account] for (account,) in ledger.query("notify", inbox, NEW_REPRESENTATIVE, event))
         for (event,) in ledger.query("identity", APPOINTMENTS, company)
     ]
-    assert recipients == [["citizen"], ["citizen", "citizen2", "owner"], ["citizen", "citizen2", "owner"]]
+    assert recipients == [["citizen"], ["citizen2", "owner"], ["citizen", "owner"]]
+    replaced = "SELECT recipient FROM messages WHERE event = %s AND on_behalf_of = %s ORDER BY at"
+    former = [names[account] for (account,) in ledger.query("notify", replaced, REPRESENTATIVE_REPLACED, company)]
+    assert former == ["citizen", "citizen2"]
     assert ledger.dead_letters() == 0

@@ -77,6 +77,7 @@ EXAMPLE = {
     "evidence": "3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90",
     "document": "residence-permit",
     "outcome": "provided",
+    "cause": "removed",
     "joint": "202611240000020",
     "joint_item": "birth",
     "ticket": "5a3e9c70-2b1d-4f6a-8c47-0d9e1f2a3b4c",

@@ -33,23 +33,10 @@ class KnownFailure:
 MECHANISMS = ("parties", "tasks", "recipients", "personal data", "bookings")
 
 _COMPANY = "representative owner handler"
-_REQUEST = "correct recheck question"
 _GONE = "leaves closed"
 
 # fmt: off
 KNOWN_FAILURES: tuple[KnownFailure, ...] = (
-
-    KnownFailure("recipients", "reached.inbox", f"handler, bundle, {_REQUEST}",
-                 "The handler of a bundle gets no request about its parts."),
-    KnownFailure("recipients", "reached.inbox", "handler, bundle, approve refuse book",
-                 "The handler of a bundle gets no decision about its parts.", unless=_GONE),
-    KnownFailure("recipients", "reached.names-company", _COMPANY,
-                 "Messages do not name the company."),
-    KnownFailure("recipients", "reached.call", "offline owner",
-                 "Somebody who cannot sign in is asked a question, and nobody calls them."),
-    KnownFailure("recipients", "reached.decision", "owner",
-                 "An owner who only uses the counter does not hear of the decision."),
-
     KnownFailure("bookings", "next-step.check-in", _COMPANY,
                  "A member's card does not find the company's booking."),
     KnownFailure("bookings", "next-step.check-in", "family",

@@ -3,6 +3,8 @@ exist."""
 
 from __future__ import annotations
 
+from typing import Literal
+
 from pydantic import AwareDatetime, Field
 
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
@@ -43,6 +45,7 @@ class ReachedReport(Body):
     reached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached the applicant")
     unreached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached nobody")
     pending: list[Code] = Field(max_length=100, description="the cases for which a message with it still waits")
+    about: Literal["request", "question", "decision"] = Field("request", description="what was to reach them")
 
 
 class UnreachableMail(Body):

@@ -15,7 +15,7 @@ from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.countries import MAINLAND, PLACES
 from onehall.contracts.doubts.words import is_address
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput, NotPermitted
 
 router = APIRouter(prefix="/postal-address")
 
@@ -55,6 +55,10 @@ async def set_address(page: ThisPage) -> Response:
         for field_error in invalid.faults:
             errors.setdefault(field_error["pointer"].strip("/"), describe_error(field_error, page.translate))
         return _page(page, entered, errors)
+    except NotPermitted as refusal:
+        if _membership(page) or "manage_company" not in refusal.args:
+            raise
+        return _page(page, entered, {"addressee": page.translate("postal.managers-only")})
     return RedirectResponse(f"{_here(page)}?done=saved", 303)
 
 

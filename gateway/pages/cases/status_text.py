@@ -139,7 +139,7 @@ def for_callers(file: CaseFile, translate: Catalogue) -> str:
     if not file["case"]["answer_by"]:
         return status_sentence
     until = translate("case.answer-by-staff", day=translate.last_day(file["case"]["answer_by"]))
-    if file.get("call"):
+    if (call := file.get("call")) and "about" not in call:
         # the request has reached nobody, so the case does not lapse on that day
         return translate("stands.sentences", first=status_sentence, second=until)
     return translate(

@@ -19,14 +19,22 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 router = APIRouter(prefix="/cases")
 
 FIELD: Final = "call_note"
+_NOTED: Final = {"question": "call.noted-question", "decision": "call.noted-decision"}
 
 
 @router.post("/{number:code}/call")
 async def record_call(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     outcome = text_in(posted, "outcome")
-    heading = page.translate("call.noted-attempted" if outcome == "attempted" else "call.noted-informed")
-    saving = page.call(cases.record_call, number, outcome, heading, text_in(posted, FIELD) or None)
+    about = text_in(posted, "about")
+    note = text_in(posted, FIELD) or None
+    informed = _NOTED.get(about, "call.noted-informed")
+    heading = page.translate("call.noted-attempted" if outcome == "attempted" else informed)
+    if about:
+        saving = page.call(cases.record_call, number, outcome, heading, note, about)
+    else:
+        # Version skew with 0.5: its `record_call` takes no further argument
+        saving = page.call(cases.record_call, number, outcome, heading, note)
     return await _respond(page, number, posted, saving, page.translate("call.attempts-needed"))
 
 

@@ -14,6 +14,7 @@ class CompanyMembersChanged(Event):
 
     `change` is `invited` (no member yet), `joined` (a member with this `role` and these `items` from now on) or `left`.
     Somebody who joins as `representative` is the new one. `items` are separated by spaces, and `-` stands for all.
+    `cause` says that somebody has left because they were `removed` by a manager, or `replaced` as the representative.
     """
 
     type = "company.members-changed"
@@ -25,6 +26,7 @@ class CompanyMembersChanged(Event):
     change: str
     role: str
     items: LongText
+    cause: str = "-"
 
     @property
     def subject(self) -> str:

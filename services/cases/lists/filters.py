@@ -62,8 +62,8 @@ class Filters:
     this filter."""
     assignee: str | None = None
     """The account of the officer who has the case. Only worklists use this filter."""
-    is_held: bool = False
-    """Only cases whose applicant a request has not reached (`undelivered_request_hold`). Only worklists use this
+    needs_call: bool = False
+    """Only cases whose applicant staff have to phone, also after the decision has ended them. Only worklists use this
     filter."""
     today: date | None = None
     """The day for which a worklist is made. Other lists have none."""

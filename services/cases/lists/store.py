@@ -38,9 +38,15 @@ def _listed(words: Sequence[str]) -> str:
     return ", ".join(f"'{word}'" for word in words)
 
 
-IS_HELD: Final = "reach IN ('unreached', 'unnamed') AND answer_by IS NOT NULL"
-"""The SQL condition for `undelivered_request_hold.is_held`. Its first part is that of the index `cases_unreached`."""
 _OPEN: Final = f"status IN ({_listed(OPEN)})"
+NEEDS_CALL: Final = f"""(
+    reach IN ('unreached', 'unnamed') AND answer_by IS NOT NULL AND {_OPEN}
+    OR call_task = 'open' AND (
+        question = 'asked' AND {_OPEN} OR status = 'not_accepted' OR decision IS NOT NULL AND delivered_by IS NULL
+    )
+)"""
+"""The SQL condition for `undelivered_request_hold.is_held` or `call_tasks.find_open`. Its halves begin with the
+conditions of the indexes `cases_unreached` and `cases_to_call`."""
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
 _STATES: Final = {
@@ -295,12 +301,12 @@ def _choices(filters: Filters) -> dict[str, str]:
     states = [_STATES.get(status, f"status = :status_{index}") for index, status in enumerate(filters.status)]
     return {
         "status": f"({' OR '.join(states)})" if states else "",
-        "open": "" if filters.sort == FILED else _OPEN,
+        "open": "" if filters.sort == FILED or filters.needs_call else _OPEN,
         "due": _DUE[filters.due] if filters.due else "",
         "assigned": _ASSIGNED[filters.assigned] if filters.assigned else "",
         "assignee": "assignee = :assignee" if filters.assignee else "",
         "stage": "due_stage >= :stage AND clock_from IS NOT NULL" if filters.stage is not None else "",
-        "held": IS_HELD if filters.is_held else "",
+        "call": NEEDS_CALL if filters.needs_call else "",
         "since": "number >= :since" if filters.since else "",
         "until": "number < :until" if filters.until else "",
     }

@@ -34,7 +34,7 @@ from services.cases.lists.queries import is_date_and_number
 from services.cases.lists.store import Scope
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
-from services.cases.rules.workflow import states, undelivered_request_hold
+from services.cases.rules.workflow import call_tasks, states, undelivered_request_hold
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
 from services.cases.rules.workflow.states import SUPERVISOR
@@ -56,7 +56,7 @@ _COUNTED: Final = {
     # `due_on` limits the search to the beginning of the index, where the overdue cases are
     PASSED: f"due_on <= :today AND due_stage >= {OVERDUE} AND clock_from IS NOT NULL",
     WAITING: f"(status IN ({_AWAITING}) OR {states.AWAITS_APPLICANT})",
-    TO_CALL: store.IS_HELD,
+    TO_CALL: store.NEEDS_CALL,
     ESCALATED: "due_on <= :today AND due_stage >= :escalated AND clock_from IS NOT NULL",
 }
 
@@ -66,8 +66,10 @@ def _count_of(name: str, condition: str) -> str:
 
     It reads the indexes of open cases, and stops at `MAX_COUNTED`.
     """
+    if name != TO_CALL:
+        condition = f"status IN ({_OPEN}) AND {condition}"
     found = " UNION ALL ".join(
-        f"(SELECT FROM cases WHERE {whose} AND status IN ({_OPEN}) AND {condition} AND {_VISIBLE} LIMIT :most)"
+        f"(SELECT FROM cases WHERE {whose} AND {condition} AND {_VISIBLE} LIMIT :most)"
         for whose in ("department = :department AND handler IS NULL", "handler = :department")
     )
     return f"SELECT '{name}' AS name, least(count(*), :most) AS count FROM ({found}) AS found"  # noqa: S608
@@ -126,7 +128,7 @@ def list_work(
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
-    request has not reached (`services.cases.casework.applicant_contact`). These are in the order of their deadlines.
+    message has not reached, also closed ones (`casework.applicant_contact`). These are in the order of their deadlines.
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
     `to-confirm` those for which an officer waits for a colleague
     (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
@@ -228,7 +230,9 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             "lacking": len(lacking[case.number]),
             "working_days_left": _days_left(case, days_until),
         }
-        return row | {"needs_call": True} if undelivered_request_hold.is_held(case) else row
+        if undelivered_request_hold.is_held(case) or call_tasks.find_open(case):
+            row["needs_call"] = True
+        return row
 
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)
     return listed | _extras_view(tx, found)
@@ -259,11 +263,13 @@ def _filters_for(tx: Transaction, shown: str, assigned: str | None, sort: str | 
         assignee=assigned,
         status=(*states.AWAITING, store.IN_APPLICANTS_STEP) if shown == WAITING else (),
         stage=stages.get(shown),
-        is_held=shown == TO_CALL,
+        needs_call=shown == TO_CALL,
         # cases of the same kind, whoever has them
         sort=LIMIT if shown in (*stages, WAITING, TO_CALL) else TURN,
         today=day_of(tx.now),
     )
+    if sort == FILED and shown == TO_CALL:
+        return replace(by_urgency, sort=FILED)
     # only the other orders leave out closed cases by themselves
     return replace(by_urgency, sort=FILED, status=by_urgency.status or ("open",)) if sort == FILED else by_urgency
 

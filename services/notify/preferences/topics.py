@@ -153,7 +153,14 @@ OF_ACCOUNTS: Final = {"account.details-claimed": ACTION, "account.look-answered"
 
 COMPANY_INVITED: Final = "company.invited"
 NEW_REPRESENTATIVE: Final = "company.representative-changed"
-OF_COMPANIES: Final = {COMPANY_INVITED: ACTION, NEW_REPRESENTATIVE: ACTION}
+REPRESENTATIVE_REPLACED: Final = "company.representative-replaced"
+MEMBER_REMOVED: Final = "company.member-removed"
+OF_COMPANIES: Final = {
+    COMPANY_INVITED: ACTION,
+    NEW_REPRESENTATIVE: ACTION,
+    REPRESENTATIVE_REPLACED: ACTION,
+    MEMBER_REMOVED: ACTION,
+}
 """The names of the texts of `company.members-changed`."""
 
 COMPANY_STATED: Final = "company.stated"

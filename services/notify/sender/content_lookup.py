@@ -235,7 +235,14 @@ class Notifications:
         return found or {}
 
     async def _topic(self, claim: Claim) -> Topic:
-        topic = Topic(claim.event, claim.number, claim.item, claim.department, ticket=claim.ticket)
+        topic = Topic(
+            claim.event,
+            claim.number,
+            claim.item,
+            claim.department,
+            ticket=claim.ticket,
+            company_name=claim.company_name,
+        )
         if topic.successor:
             topic = replace(topic, successor_names=await self._names.get(topic.successor) or {})
         case_state = None

@@ -41,6 +41,7 @@ class Claim:
     - `unanswered`: the number of attempts after which the message may have been sent.
     - `codes_ahead`: for a text message, the challenges whose codes wait to be sent, to any phone.
     - `correlation_id`: the id of the request that caused the message.
+    - `company_name`: the company as whose member the recipient gets it.
     """
 
     id: str
@@ -68,6 +69,7 @@ class Claim:
     correlation_id: str | None = None
     codes_ahead: Sequence[str] = ()
     ticket: TicketFacts | None = None
+    company_name: str | None = None
 
     @property
     def delivery_type(self) -> DeliveryType:

@@ -303,16 +303,16 @@ events:
   work.call-wanted:
     subject: "Please call the applicant: {{ item }} ({{ number }})"
     body: |
-      Our request in case {{ number }} ("{{ item }}") has not reached the applicant.
+      A request, question or decision in case {{ number }} ("{{ item }}") has not reached the applicant.
 
-      Please tell them what is missing, and record the call or your failed attempts at the case. Until then their time does not run, and the case stays open.
+      The case shows what to tell them. Record the call or your failed attempts there. A time limit for missing documents does not run until then.
 
   work.call-wanted-department:
     subject: "Please call the applicant: {{ item }} ({{ number }})"
     body: |
-      Our request in case {{ number }} ("{{ item }}") of your department has not reached the applicant.
+      A request, question or decision in case {{ number }} ("{{ item }}") of your department has not reached the applicant.
 
-      Please tell them what is missing, and record the call or your failed attempts at the case. Until then their time does not run, and the case stays open.
+      The case shows what to tell them. Record the call or your failed attempts there. A time limit for missing documents does not run until then.
 
   work.appointment-off:
     subject: "An appointment does not take place, the case was withdrawn: {{ item }} ({{ number }})"
@@ -900,6 +900,18 @@ events:
     subject: "A company has invited you to act for it"
     body: |
       Open "My companies" to see which company it is, and accept or decline within 14 days.
+  company.representative-replaced:
+    subject: "You are no longer the legal representative"
+    body: |
+      Somebody else was confirmed as the company's legal representative. You can no longer act for it or see its applications.
+
+      If this is wrong, take your identity card and the business licence to a service hall.
+  company.member-removed:
+    subject: "You can no longer act for this company"
+    body: |
+      You were removed from the company's members, and no longer see its applications. Your own applications are not affected.
+
+      If this is wrong, ask its legal representative to invite you again.
   company.representative-changed:
     subject: "The legal representative of your company was updated"
     body: |
@@ -998,6 +1010,7 @@ security:
 # text messages, where their provider takes any text. Their words are those of the approved templates (docs/operate/README.md). Variables:
 # code and minutes; subject (what has changed) and link
 sms:
+  counter: "For details, take your identity card to a service hall."
   code: "Your code is {{ code }}, good for {{ minutes }} {{ 'minute' if minutes == 1 else 'minutes' }}. Tell it to nobody."
   notice: "{{ subject }}. If it was not you, say so here: {{ link }}"
   recovery: "{{ subject }}: {{ link }} Give this link to nobody."

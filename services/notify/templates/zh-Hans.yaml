@@ -298,16 +298,16 @@ events:
   work.call-wanted:
     subject: "请联系申请人：{{ item }}（{{ number }}）"
     body: |
-      “{{ item }}”的办件 {{ number }} 的补交通知没有送达申请人。
+      “{{ item }}”的办件 {{ number }} 有补交通知、提问或决定没有送达申请人。
 
-      请告知申请人还缺什么，并在办件页面记录通话或多次联系未果的情况。记录之前不计算补交期限，办件不会逾期终止。
+      请按办件页面的提示告知申请人，并记录通话或多次联系未果的情况。需要补交材料的，记录之前不计算补交期限。
 
   work.call-wanted-department:
     subject: "请联系申请人：{{ item }}（{{ number }}）"
     body: |
-      您部门“{{ item }}”的办件 {{ number }} 的补交通知没有送达申请人。
+      您部门“{{ item }}”的办件 {{ number }} 有补交通知、提问或决定没有送达申请人。
 
-      请告知申请人还缺什么，并在办件页面记录通话或多次联系未果的情况。记录之前不计算补交期限，办件不会逾期终止。
+      请按办件页面的提示告知申请人，并记录通话或多次联系未果的情况。需要补交材料的，记录之前不计算补交期限。
 
   work.appointment-off:
     subject: "办件已撤回，约定的见面取消：{{ item }}（{{ number }}）"
@@ -895,6 +895,18 @@ events:
     subject: "有企业邀请您为其办事"
     body: |
       请在“我的企业”中查看是哪家企业，并在14天内接受或拒绝。
+  company.representative-replaced:
+    subject: "您已不再是该企业的法定代表人"
+    body: |
+      平台已确认他人为该企业的法定代表人。您不能再为该企业办事，也不能查看它的申请。
+
+      如有错误，请带身份证和营业执照到政务大厅核实。
+  company.member-removed:
+    subject: "您已不能再为该企业办事"
+    body: |
+      您已被移出企业成员，不能再查看该企业的申请。您本人的申请不受影响。
+
+      如有错误，请联系法定代表人重新邀请您。
   company.representative-changed:
     subject: "您所在企业的法定代表人信息已更新"
     body: |
@@ -988,6 +1000,7 @@ security:
 
 # 短信，供接受任意文本的服务商使用。变量：code、minutes；subject（变动内容）、link
 sms:
+  counter: "详情请带身份证到政务大厅窗口查询。"
   code: "您的验证码是{{ code }}，{{ minutes }}分钟内有效。请勿告诉任何人。"
   notice: "{{ subject }}。如非本人操作，请打开 {{ link }}"
   recovery: "{{ subject }}：{{ link }} 切勿将此链接告诉任何人。"

@@ -298,16 +298,16 @@ events:
   work.call-wanted:
     subject: "請聯絡申請人：{{ item }}（{{ number }}）"
     body: |
-      「{{ item }}」的辦件 {{ number }} 的補交通知沒有送達申請人。
+      「{{ item }}」的辦件 {{ number }} 有補交通知、提問或決定沒有送達申請人。
 
-      請告知申請人還缺甚麼，並在辦件頁面記錄通話或多次聯絡不果的情況。記錄之前不計算補交期限，辦件不會逾期終止。
+      請按辦件頁面的提示告知申請人，並記錄通話或多次聯絡不果的情況。需要補交材料的，記錄之前不計算補交期限。
 
   work.call-wanted-department:
     subject: "請聯絡申請人：{{ item }}（{{ number }}）"
     body: |
-      您部門「{{ item }}」的辦件 {{ number }} 的補交通知沒有送達申請人。
+      您部門「{{ item }}」的辦件 {{ number }} 有補交通知、提問或決定沒有送達申請人。
 
-      請告知申請人還缺甚麼，並在辦件頁面記錄通話或多次聯絡不果的情況。記錄之前不計算補交期限，辦件不會逾期終止。
+      請按辦件頁面的提示告知申請人，並記錄通話或多次聯絡不果的情況。需要補交材料的，記錄之前不計算補交期限。
 
   work.appointment-off:
     subject: "辦件已撤回，約定的見面取消：{{ item }}（{{ number }}）"
@@ -895,6 +895,18 @@ events:
     subject: "有企業邀請您為其辦事"
     body: |
       請在「我的企業」中查看是哪家企業，並在14天內接受或拒絕。
+  company.representative-replaced:
+    subject: "您已不再是該企業的法定代表人"
+    body: |
+      平台已確認他人為該企業的法定代表人。您不能再為該企業辦事，也不能查看它的申請。
+
+      如有錯誤，請帶身份證和營業執照到政務大廳核實。
+  company.member-removed:
+    subject: "您已不能再為該企業辦事"
+    body: |
+      您已被移出企業成員，不能再查看該企業的申請。您本人的申請不受影響。
+
+      如有錯誤，請聯絡法定代表人重新邀請您。
   company.representative-changed:
     subject: "您所在企業的法定代表人資料已更新"
     body: |
@@ -988,6 +1000,7 @@ security:
 
 # 短訊，供接受任意文字的服務商使用。變數：code、minutes；subject（變動內容）、link
 sms:
+  counter: "詳情請帶身份證到政務大廳窗口查詢。"
   code: "您的驗證碼是{{ code }}，{{ minutes }}分鐘內有效。切勿告訴任何人。"
   notice: "{{ subject }}。如非本人操作，請開啟 {{ link }}"
   recovery: "{{ subject }}：{{ link }} 切勿將此連結告訴任何人。"

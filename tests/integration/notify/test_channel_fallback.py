@@ -332,6 +332,39 @@ def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town)
     assert reports(town) == {number: "reached"}
 
 
+def call_reports(town: Town) -> dict[str, str]:
+    town.register.reported.clear()
+    while applicant_reached_reports.report_call_tasks(town.database, town.register):
+        pass
+    return {number: result for number, result in town.register.reported.items() if number in town.register.cases}
+
+
+def test_a_question_needs_a_call_if_its_recipient_cannot_sign_in(town):
+    town.notify(town.settle_in("wang"), "question.asked")
+    number = town.notify(town.settle_in("li", email="", phone=""), "question.asked", phone="+8613800000123")
+    assert len(town.delivered) == 2
+    assert call_reports(town) == {number: "question unreached"}
+    assert call_reports(town) == {}
+    town.change("UPDATE messages SET read_at = now() WHERE number = :number", number=number)
+    assert call_reports(town) == {number: "question reached"}
+
+
+def test_a_decision_needs_a_call_while_nothing_has_delivered_it(town):
+    refused = {"event": REFUSED, "state": "closed", "decision": "refused"}
+    town.notify(town.settle_in("wang"), **refused)
+    nobody = town.notify(town.settle_in("li", email="", phone="", letter=""), **refused)
+    by_letter = town.notify(town.settle_in("wu", email="", phone=""), **refused)
+    assert call_reports(town) == {nobody: "decision unreached"}
+    town.pass_hours(72)
+    assert call_reports(town) == {}
+    town.pass_hours(49)
+    assert call_reports(town) == {by_letter: "decision unreached"}
+    [letter] = town.print_letters()
+    assert call_reports(town) == {by_letter: "decision reached"}
+    letters.note_return(town.database, OFFICER, letter["letter"], "moved")
+    assert call_reports(town) == {by_letter: "decision unreached"}
+
+
 # Stale notifications
 
 

@@ -93,6 +93,10 @@ class Register:
     def __init__(self) -> None:
         self.people: dict[str, Contact] = {}
         self.cases: dict[str, CaseState] = {}
+        self.reported: dict[str, str] = {}
+
+    def report_reached(self, results: Mapping[str, str], about: str) -> None:
+        self.reported |= {number: f"{about} {result}" for number, result in results.items()}
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {subject: self.people[subject] for subject in subjects if subject in self.people}

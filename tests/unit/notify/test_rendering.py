@@ -449,3 +449,18 @@ def test_only_mail_and_letter_name_the_person_concerned(locale: str) -> None:
 def test_staff_read_nobodys_name_in_their_mails() -> None:
     topic = Topic(ESCALATED, "1", "birth-registration", case_state=CaseState("accepted", named="林*雨"))
     assert "林" not in render(topic, "zh-Hans", NAMES, BASE_URL).subject
+
+
+@pytest.mark.parametrize("form", list(Form))
+def test_every_form_of_a_members_message_names_the_company(form: Form) -> None:
+    topic = Topic("case.refused", "1", "elderly-card", company_name="Bamboo Ltd")
+    subject = render_as(form, topic, "en", NAMES, BASE_URL, "").subject
+    assert subject.count("Bamboo Ltd") == 1
+    assert subject.startswith("Bamboo Ltd") == (form is not Form.NOTICE)
+
+
+def test_a_member_who_cannot_sign_in_is_sent_to_the_counter_and_not_to_a_link() -> None:
+    topic = Topic("case.refused", "1", "elderly-card", is_without_sign_in=True, company_name="Bamboo Ltd")
+    body = render_as(Form.SHORT, topic, "en", NAMES, BASE_URL, "").body
+    assert "service hall" in body
+    assert BASE_URL not in body

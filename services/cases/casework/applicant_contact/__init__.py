@@ -1,2 +1,1 @@
-"""Contacting applicants: keeps a case from lapsing over a request that has reached nobody: an officer is asked to call
-the applicant."""
+"""Contacting applicants: an officer is asked to call if a request, a question or a decision has reached nobody."""

@@ -1,5 +1,5 @@
 """Holds the applicant's deadline while a request has not reached them, and starts it when it has
-(`undelivered_request_hold`)."""
+(`undelivered_request_hold`). Opens and ends the `call_tasks` for questions and decisions."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import (
     automatic_changes,
+    call_tasks,
     correction_history,
     deadlines,
     roles,
@@ -72,6 +73,26 @@ def record_delivery(tx: Transaction, number: str, *, is_reached: bool | None) ->
         staff_notifications.ask_to_call(tx, after)
 
 
+def list_reported(tx: Transaction, reached: Mapping[str, bool | None]) -> list[str]:
+    """Return the cases of a report that exist. Raise `NotPermitted` as `list_affected` does."""
+    require_sender(tx.actor, reached)
+    return sorted(store.load_cases(tx.session, [number for number in reached if is_case_number(number)]))
+
+
+def update_call_task(tx: Transaction, number: str, about: str, *, is_needed: bool) -> None:
+    """Ask staff to phone about the question or the decision, or take that back. A recorded call is not repeated."""
+    case, _ = deadline_timers.lock_to_act(tx, number, None)
+    task = call_tasks.OPEN if is_needed else None
+    if call_tasks.find_topic(case) != about or case.call_task in (task, call_tasks.DONE):
+        return
+    # a partner passes a decision on, but never gets the text of a question
+    if is_needed and about == call_tasks.DECISION and _has_partner(tx, case):
+        return
+    store.save_change(tx.session, Change(replace(case, call_task=task), (), tx.actor, before=case))
+    if is_needed:
+        staff_notifications.ask_to_call(tx, case)
+
+
 def _has_partner(tx: Transaction, case: Case) -> bool:
     """Return whether a partner gets the request and can answer it for the applicant."""
     return case.partner is not None and partners.find_name(tx.session, case.partner, case.item, tx.now) is not None
@@ -84,9 +105,11 @@ def follow_clock(tx: Transaction, case: Case) -> None:
         reminders.plan(tx, case, tx.item(case.item, case.item_version))
 
 
-def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None) -> None:
+def record_call(
+    tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None, about: str | None = None
+) -> None:
     """Record that staff have informed the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
-    whole time runs from today.
+    whole time for a request runs from today. `about` is given if the call was about a question or a decision instead.
 
     `heading` is the outcome in the officer's language. It is saved as an internal note, together with `note`, which
     must describe failed attempts. Raise `NotFound`, `NotPermitted`, `InvalidInput`, or `ActionNotAllowed` if no call is
@@ -97,15 +120,24 @@ def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: 
         raise InvalidInput([validation.field_error("/outcome", "enum", list(undelivered_request_hold.RECORDED))])
     title = validation.require_text(heading, "/heading", _MAX_HEADING)
     text = validation.require_text(note, "/note", validation.MAX_NOTE - _MAX_HEADING - 1)
-    if case.reach == outcome:
+    if about is None:
+        is_repeated = case.reach == outcome
+        is_needed = undelivered_request_hold.is_held(case) and case.reach != undelivered_request_hold.UNNAMED
+    else:
+        is_repeated = case.call_task == call_tasks.DONE
+        is_needed = call_tasks.find_open(case) == about
+    if is_repeated:
         # the button was pressed twice
         return
-    if not undelivered_request_hold.is_held(case) or case.reach == undelivered_request_hold.UNNAMED:
+    if not is_needed:
         raise ActionNotAllowed(RECORD_CALL, case.status)
     if outcome == undelivered_request_hold.ATTEMPTED and text is None:
         raise InvalidInput([validation.field_error("/note", "required", True)])
     notes.save_note(tx, number, "\n".join(filter(None, (title, text))))
-    _restart_deadline(tx, case, outcome)
+    if about is None:
+        _restart_deadline(tx, case, outcome)
+    else:
+        store.save_change(tx.session, Change(replace(case, call_task=call_tasks.DONE), (), tx.actor, before=case))
 
 
 def name_missing(tx: Transaction, number: str, missing: str) -> None:

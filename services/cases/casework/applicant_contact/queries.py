@@ -15,7 +15,7 @@ from onehall.contracts.events import DataViewed
 from services.cases.core import contact_details, store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
-from services.cases.rules.workflow import roles, states, undelivered_request_hold
+from services.cases.rules.workflow import call_tasks, roles, states, undelivered_request_hold
 from services.cases.rules.workflow.case import Case
 
 MAX_CASES: Final = 100
@@ -24,9 +24,15 @@ MAX_CASES: Final = 100
 def call_view(tx: Transaction, case: Case) -> CallView | None:
     """Return what the reader needs to reach the applicant. Return None unless the case waits for this, and the reader
     works on it."""
-    if not undelivered_request_hold.is_held(case) or not roles.may_work_on(tx.actor, case):
+    is_held = undelivered_request_hold.is_held(case)
+    about = call_tasks.find_open(case)
+    if not (is_held or about) or not roles.may_work_on(tx.actor, case):
         return None
     found = contact_details.load(tx, [case])[case.number]
+    if about and not is_held:
+        return CallView(
+            reach=undelivered_request_hold.UNREACHED, about=about, phone=found.phone, postal_address=found.postal
+        )
     return CallView(reach=str(case.reach), phone=found.phone, postal_address=found.postal)
 
 

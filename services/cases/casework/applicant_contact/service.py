@@ -22,3 +22,12 @@ class ApplicantContactEntrypoints(CasesBase):
         for number in affected:
             with self.transaction() as tx:
                 commands.record_delivery(tx, number, is_reached=reached[number])
+
+    @rpc
+    def report_call_tasks(self, about: str, reached: dict[str, bool | None]) -> None:
+        """Save for each case whether its `question` or `decision` (`about`) has reached the applicant."""
+        with self.transaction() as tx:
+            numbers = commands.list_reported(tx, reached)
+        for number in numbers:
+            with self.transaction() as tx:
+                commands.update_call_task(tx, number, about, is_needed=reached[number] is False)

@@ -45,7 +45,8 @@ def ask_applicant(tx: Transaction, number: str, text: object, idempotency_key: s
     # Version skew with 0.5: its replicas keep this off until an upgrade is finished, so ours do, too
     if not feature_gates.is_finished(tx.session, "0.5"):
         raise _invalid("questionsAfterUpgrade", True)
-    add_history_entry(tx, replace(case, question=states.ASKED), QuestionAsked, tx.actor.as_staff(role), question)
+    asked = replace(case, question=states.ASKED, call_task=None)
+    add_history_entry(tx, asked, QuestionAsked, tx.actor.as_staff(role), question)
 
 
 def answer_question(
@@ -75,7 +76,8 @@ def answer_question(
     if answer is None and not photos:
         raise _invalid("required", True)
     actor = replace(tx.actor, roles=()) if role == states.CITIZEN else tx.actor.as_staff(role)
-    case = add_history_entry(tx, replace(case, question=states.ANSWERED), QuestionAnswered, actor, answer)
+    answered = replace(case, question=states.ANSWERED, call_task=None)
+    case = add_history_entry(tx, answered, QuestionAnswered, actor, answer)
     for photo in photos:
         # a running check may replace the stored picture
         locked = require(tx, photo.id, for_update=True)

@@ -67,7 +67,7 @@ def notify_appointment_off(tx: Transaction, change: Change) -> None:
 
 
 def ask_to_call(tx: Transaction, case: Case) -> None:
-    """Ask the officer, or the department, to call an applicant whom a request has not reached."""
+    """Ask the officer, or the department, to call an applicant whom a message has not reached."""
     _add(tx.session, WorkCallWanted, case, SYSTEM)
 
 

@@ -28,7 +28,7 @@ class Case:
     belongs to, and `joint_item` the item of this joint case.
 
     `reach` says whether the request has reached the applicant (`undelivered_request_hold`). It is None if a message
-    has, and until something else is known.
+    has, and until something else is known. `call_task` is about the latest question or decision (`call_tasks`).
 
     `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,
     except those about ratings.
@@ -111,6 +111,7 @@ class Case:
     step_ends_from: date | None = None
     barred_officer: str | None = None
     question: str | None = None
+    call_task: str | None = None
 
     @property
     def is_with_system(self) -> bool:

@@ -9,7 +9,14 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import SYSTEM, Actor
-from services.cases.rules.workflow import deadlines, states, step_returns, step_rules, undelivered_request_hold
+from services.cases.rules.workflow import (
+    call_tasks,
+    deadlines,
+    states,
+    step_returns,
+    step_rules,
+    undelivered_request_hold,
+)
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.event_details import details_of, facts_of
@@ -40,6 +47,8 @@ def change_of(context: ActionContext) -> Change:
         moved = replace(moved, advisers=None, question=None)
     if moved.question == states.ANSWERED and action.of_step and context.actor.subject != case.applicant:
         moved = replace(moved, question=None)
+    if call_tasks.find_topic(moved) != call_tasks.find_topic(case):
+        moved = replace(moved, call_task=None)
     moved = replace(moved, **deadlines.followed(case, moved, context.procedure, context.calendar, context.at))
     # the event of a transfer names the new department, because the old one has made the transfer and knows about it
     source_case = moved if context.name == "transfer" else case

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from chassis.db import feature_gates
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
@@ -122,7 +123,9 @@ def end(tx: Transaction, membership: str) -> None:
             raise NotFound("company")
         if not own.can_remove(member):
             raise NotPermitted("end_membership")
-    remove(tx, member)
+        remove(tx, member, "removed")
+    else:
+        remove(tx, member)
 
 
 def review(tx: Transaction, membership: str, keep: bool) -> None:
@@ -134,7 +137,7 @@ def review(tx: Transaction, membership: str, keep: bool) -> None:
     if own.needs_review and not keep:
         for member in store.list_members(tx.session, own.company, tx.now):
             if member.id != own.id:
-                remove(tx, member)
+                remove(tx, member, "removed")
 
 
 def leave_all(tx: Transaction, person: str) -> None:
@@ -148,7 +151,7 @@ def remove_invited_since(tx: Transaction, person: str, since: datetime) -> None:
         suspects = {person}
         for member in store.list_members(tx.session, own.company, tx.now):
             if member.offered_by in suspects and member.offered_at > since and member.role != REPRESENTATIVE:
-                remove(tx, member)
+                remove(tx, member, "removed")
                 if not member.is_invitation:
                     suspects.add(str(member.person))
 
@@ -215,17 +218,25 @@ def join(tx: Transaction, member: CompanyMember) -> None:
     publish(tx, member, "joined")
 
 
-def remove(tx: Transaction, member: CompanyMember) -> None:
+def can_announce_removal(tx: Transaction) -> bool:
+    # Version skew with 0.5: its senders have no texts for this
+    return feature_gates.is_finished(tx.session, "0.6")
+
+
+def remove(tx: Transaction, member: CompanyMember, cause: str = "-") -> None:
+    """End a membership or an invitation. With a `cause` (`CompanyMembersChanged`), the member is notified."""
     store.update_member(tx.session, member.id, ended_at=tx.now, ended_by=tx.actor.hand)
     if not member.is_invitation:
         # otherwise they could come back, or bring somebody in, after they have left
         store.end_invitations(tx.session, member.company, str(member.person), tx.actor.hand, tx.now)
-        publish(tx, member, "left")
+        if cause != "-" and not can_announce_removal(tx):
+            cause = "-"
+        publish(tx, member, "left", cause)
 
 
-def publish(tx: Transaction, member: CompanyMember, change: str) -> None:
+def publish(tx: Transaction, member: CompanyMember, change: str, cause: str = "-") -> None:
     items = " ".join(member.items) or "-"
-    event = CompanyMembersChanged(member.company, str(member.person), change, member.role, items)
+    event = CompanyMembersChanged(member.company, str(member.person), change, member.role, items, cause)
     outbox.add(tx.session, event, sequence=identity_store.next_sequence(tx.session, member.company), actor=tx.actor)
     if change != "invited":
         announce(tx.session, member.company, tx.now)

@@ -72,13 +72,16 @@ def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof:
     members.require_room(tx, person, company)
     if own is not None:
         members.remove(tx, own)
-    if previous is not None:
-        # the unique index needs this first. The event follows the new one's, so that they are notified, too
+    is_announced = previous is not None and members.can_announce_removal(tx)
+    if previous is not None and is_announced:
+        members.remove(tx, previous, "replaced")
+    elif previous is not None:
+        # Version skew with 0.5: they hear of the new one only if their own event follows. The unique index needs this
         store.update_member(tx.session, previous.id, ended_at=tx.now)
     has_others = any(each not in (previous, own) for each in everybody)
     new = CompanyMember(str(uuid.uuid4()), company, person, REPRESENTATIVE, tx.now, tx.actor.hand, proof=proof)
     members.join(tx, replace(new, accepted_at=tx.now, needs_review=has_others))
-    if previous is not None:
+    if previous is not None and not is_announced:
         members.remove(tx, previous)
     store.update_company(tx.session, company, candidate=None, candidate_clerk=None, candidate_at=None)
     return new.id

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from onehall.contracts import access
+from onehall.contracts.actors import is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core import store as identity_store
 from services.identity.core.audit_log.commands import record_accesses
@@ -47,10 +48,11 @@ def remove_address(tx: Transaction) -> None:
 
 
 def _require_writer(tx: Transaction) -> str:
+    subject = require_owner_or_clerk(tx.actor)
     # the member at the counter may be a handler, and only managers decide where a company's letters go
-    if tx.actor.is_company:
-        raise NotPermitted("use_postal_address")
-    return require_owner_or_clerk(tx.actor)
+    if tx.actor.is_company and not store.is_manager(tx.session, subject, tx.actor.member):
+        raise NotPermitted("manage_company")
+    return subject
 
 
 def _record_clerk_access(tx: Transaction, subject: str) -> None:
@@ -70,7 +72,7 @@ class Printer:
 
 def list_for_letters(tx: Transaction, subjects: list[str], printer: Printer) -> dict[str, dict[str, Any]]:
     """Return the postal addresses of these people, by account, for letters that an officer (`printer`) prints now.
-    People without one are left out.
+    People without one are left out. A company without one gets letters at its registered address.
 
     The access log of each person names this officer, not the client that makes the call. Raise `NotPermitted` unless
     the caller is a machine client that may read contacts.
@@ -81,6 +83,8 @@ def list_for_letters(tx: Transaction, subjects: list[str], printer: Printer) -> 
     if len(subjects) > MAX_LETTERS:
         raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=MAX_LETTERS)])
     found = store.load(tx.session, tx.keys.cipher(PURPOSE), [each for each in subjects if is_text(each)])
+    if companies := [subject for subject in subjects if is_text(subject) and is_company(subject)]:
+        found = store.load_registered(tx.session, companies) | found
     record_accesses(tx, [_data_access(tx, subject, printer) for subject in found])
     return found
 

@@ -7,17 +7,30 @@ import logging
 from collections.abc import Collection
 from datetime import datetime
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, text
 from sqlalchemy.dialects.postgresql import insert
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from onehall.contracts.countries import MAINLAND
 from services.identity.core.encryption import DecryptionError
 from services.identity.delegation.postal_addresses.tables import postal_addresses
 
 log = logging.getLogger(__name__)
 
 _ROW = postal_addresses.c
+_REGISTERED = text(
+    "SELECT subject, name, address FROM companies JOIN accounts USING (subject)"
+    " WHERE subject = ANY (:companies) AND address <> ''"
+)
+_MANAGER = text(
+    "SELECT 1 FROM company_members WHERE company = :company AND person = :person"
+    " AND role IN ('representative', 'manager') AND accepted_at IS NOT NULL AND ended_at IS NULL"
+)
+
+
+def is_manager(session: Session, company: str, person: str | None) -> bool:
+    return session.execute(_MANAGER, {"company": company, "person": person}).first() is not None
 
 
 def save(session: Session, cipher: DataCipher, subject: str, address: dict[str, str], now: datetime) -> None:
@@ -31,6 +44,13 @@ def load(session: Session, cipher: DataCipher, subjects: Collection[str]) -> dic
     """Return the postal addresses of these accounts, decrypted. Accounts without one are left out."""
     rows = session.execute(select(_ROW.subject, _ROW.sealed).where(_ROW.subject.in_(subjects)))
     return {row.subject: address for row in rows if (address := decrypt_address(cipher, row.subject, row.sealed))}
+
+
+def load_registered(session: Session, companies: Collection[str]) -> dict[str, dict[str, str]]:
+    """Return the addresses on these companies' business licences, each of which is one line."""
+    rest = {"region": "", "postal_code": "", "country": MAINLAND}
+    rows = session.execute(_REGISTERED, {"companies": list(companies)})
+    return {row.subject: {"addressee": row.name, "street": row.address, **rest} for row in rows}
 
 
 def decrypt_address(cipher: DataCipher, subject: str, encrypted: bytes | None) -> dict[str, str] | None:

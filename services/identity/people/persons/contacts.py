@@ -26,7 +26,8 @@ _FIND = Prepared(
     SELECT account.subject, account.locale, account.name, account.email AS plain_mail,
         CASE WHEN account.disabled_at IS NULL THEN account.roles ELSE '{}' END AS roles, account.department,
         account.paused_roles, known.kind, known.sealed, known.key_id,
-        EXISTS (SELECT FROM postal_addresses WHERE subject = account.subject) AS has_postal_address,
+        EXISTS (SELECT FROM postal_addresses WHERE subject = account.subject)
+            OR EXISTS (SELECT FROM companies WHERE subject = account.subject AND address <> '') AS has_postal_address,
         EXISTS (SELECT FROM endpoints WHERE subject = account.subject) AS has_endpoints,
         EXISTS (SELECT FROM recently WHERE key = requested.look AND until > :now) AS is_noted,
         (

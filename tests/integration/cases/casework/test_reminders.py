@@ -12,6 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
+from services.cases.casework.applicant_questions.commands import answer_question, ask_applicant
 from services.cases.casework.progress import queries
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped
@@ -77,9 +78,21 @@ class Hall:
             for each in contact_commands.list_affected(tx, {number: is_reached}):
                 contact_commands.record_delivery(tx, each, is_reached=is_reached)
 
-    def record_call(self, number, outcome, note=None, at=NOW, actor=OFFICER):
+    def record_call(self, number, outcome, note=None, at=NOW, actor=OFFICER, about=None):
         with opened(self.database, actor=actor, now=at) as tx:
-            contact_commands.record_call(tx, number, outcome, "Called.", note)
+            contact_commands.record_call(tx, number, outcome, "Called.", note, about)
+
+    def do(self, command, *args, actor=OFFICER, **kwargs):
+        with opened(self.database, actor=actor, now=NOW) as tx:
+            return command(tx, *args, **kwargs)
+
+    def call_about(self, number, reported=None, *, is_needed=True):
+        """Return what the case's page asks staff to phone about, after a report if there is one."""
+        if reported:
+            self.do(contact_commands.update_call_task, number, reported, is_needed=is_needed, actor=NOTIFY)
+        call = self.do(case_file.get_case_file, number)["call"]
+        assert (number in self.to_call()) == bool(call)
+        return call and call["about"]
 
     def state_on(self, number, day):
         """Run the clock of a case on this day. Return its status and the applicant's last day."""
@@ -340,3 +353,37 @@ def test_only_the_sender_reports_and_only_staff_of_the_case_record_a_call(hall):
         with pytest.raises(InvalidInput):
             hall.record_call(number, outcome, " ")
     assert number in hall.to_call()
+
+
+def test_each_unreached_question_is_a_call_task_until_it_is_told_or_answered(hall):
+    number = hall.submit()
+    assert hall.call_about(number, "question") is None
+    hall.do(ask_applicant, number, "Which floor?")
+    assert [hall.call_about(number, "question") for _ in range(2)] == ["question"] * 2
+    assert hall.calls_requested(number) == 1
+    for _ in range(2):
+        hall.record_call(number, "informed", about="question")
+    assert hall.call_about(number, "question") is None
+    assert len(hall.do(case_file.list_notes, number)["items"]) == 1
+    hall.do(ask_applicant, number, "Which door?")
+    assert hall.call_about(number, "question") == "question"
+    hall.do(answer_question, number, "The left one")
+    assert hall.call_about(number) is None
+
+
+def test_an_unreached_decision_is_a_call_task_although_the_case_is_closed(hall):
+    number = hall.submit("elderly-card")
+    hall.act(number, "accept")
+    hall.do(ask_applicant, number, "Which floor?")
+    hall.call_about(number, "question")
+    assert hall.act(number, "refuse")["status"] == "closed"
+    assert hall.call_about(number, "question") is None
+    assert hall.call_about(number, "decision") == "decision"
+    assert hall.call_about(number, "decision", is_needed=False) is None
+    hall.call_about(number, "decision")
+    with pytest.raises(ActionNotAllowed):
+        hall.record_call(number, "informed", about="question")
+    with pytest.raises(NotPermitted):
+        hall.do(contact_commands.list_reported, {number: True})
+    hall.record_call(number, "attempted", "Monday and Tuesday", about="decision")
+    assert hall.call_about(number) is None

@@ -21,17 +21,28 @@ from onehall.contracts.errors import (
 from services.identity.core.store import set_name
 from services.identity.delegation.companies import members, postal_address, queries
 from services.identity.delegation.companies.domain import TOKEN_TYPE
+from services.identity.delegation.postal_addresses import commands as addresses
 from services.identity.oauth.web_sessions import counter_visits
 from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
 from services.identity.oauth.web_sessions.delegation import act_for
 from services.identity.oauth.web_sessions.store import is_verified
 from services.identity.people.person_search.commands import find_companies
 from services.identity.people.persons import account_closure, account_merge, prefill_facts
+from services.identity.people.persons.contacts import get_contacts
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.openapi_calls import Person, api_document
-from tests.support.identity.companies import NAME, changes_of, confirm, new_credit_code, new_owner, new_person, run
+from tests.support.identity.companies import (
+    ADDRESS,
+    NAME,
+    changes_of,
+    confirm,
+    new_credit_code,
+    new_owner,
+    new_person,
+    run,
+)
 from tests.support.identity.oauth_driver import PASSWORD, claims_of, race
 
 pytestmark = pytest.mark.no_retry
@@ -158,6 +169,43 @@ def test_each_role_manages_only_lower_ones(driver, owner):
             person.do(*call)
     owner.do(members.end, manager.id)
     assert handler.memberships()
+
+
+def test_letters_go_to_the_registered_address_until_a_manager_gives_a_clerk_another(driver, owner, company):
+    sender = Actor("notify", "notify", scopes=("contacts",))
+    address = {"addressee": NAME, "street": "北街9号", "region": "广安市", "postal_code": "638000"}
+
+    def street():
+        printer = addresses.Printer("dan", "civil-affairs")
+        return run(driver, sender, addresses.list_for_letters, [company], printer)[company]["street"]
+
+    def set_at_counter(member):
+        clerk = Actor(company, "hall", "hall", act="clerk", acr=3, visitor=member.account.subject)
+        run(driver, clerk, addresses.set_address, address)
+
+    assert run(driver, sender, get_contacts, [company])[company]["letter"] == "yes"
+    with pytest.raises(NotPermitted):
+        set_at_counter(owner.add())
+    assert street() == ADDRESS
+    set_at_counter(owner)
+    assert street() == "北街9号"
+
+
+@pytest.mark.parametrize(("is_finished", "causes"), [(True, ["-", "-", "removed", "replaced"]), (False, ["-"] * 4)])
+def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company, monkeypatch, is_finished, causes):
+    if not is_finished:
+        monkeypatch.setattr(members, "can_announce_removal", lambda tx: False)
+    promoted = owner.add("manager", person=owner.add())
+    promoted.do(members.end, promoted.id)
+    owner.do(members.end, owner.add().id)
+    buyer = new_person(driver)
+    code = owner.company()["credit_code"]
+    for _ in range(2):
+        confirm(buyer, code)
+    query = text("SELECT CAST(body AS json) -> 'data' FROM outbox WHERE subject = :company ORDER BY sequence")
+    with driver.database.transaction() as session:
+        changes = session.execute(query, {"company": company}).scalars().all()
+    assert [change["cause"] for change in changes if change["change"] == "left"] == causes
 
 
 def test_invitations_have_limits(driver, owner):

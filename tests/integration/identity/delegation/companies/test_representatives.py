@@ -110,8 +110,8 @@ def test_a_change_of_representative_that_loses_its_connection_changes_nothing(dr
     before = owner.company()
     confirm(buyer, before["credit_code"])
 
-    def publish_and_die(tx, member, change):
-        publish(tx, member, change)
+    def publish_and_die(tx, member, change, *cause):
+        publish(tx, member, change, *cause)
         if change == last:
             tx.session.execute(text("SELECT pg_terminate_backend(pg_backend_pid())"))
 
@@ -122,7 +122,7 @@ def test_a_change_of_representative_that_loses_its_connection_changes_nothing(dr
     assert owner.company() == before
     assert confirm(buyer, before["credit_code"]) == confirm(buyer, before["credit_code"])
     changes = changes_of(driver, before["own"]["company"])
-    assert changes[1:] == [("joined", buyer.account.subject), ("left", owner.account.subject)]
+    assert changes[1:] == [("left", owner.account.subject), ("joined", buyer.account.subject)]
 
 
 def test_level_2_never_suffices_for_the_register(driver, register, code):

@@ -233,6 +233,17 @@ def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
 UNREACHED = {"reach": "unreached", "phone": "0826-2222222", "postal_address": "<b>1 Long Road</b>"}
 
 
+def test_a_call_about_a_decision_is_recorded_as_such():
+    rpc, gateway = staff(file={"call": UNREACHED | {"about": "decision"}}, record_call=None)
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    assert "Tell them the decision" in page
+    assert 'name="about" value="decision"' in page
+    gateway.post("/cases/OH-1/call", data={"outcome": "informed", "about": "decision"}, headers=ENGLISH)
+    assert rpc.of("cases.record_call") == [
+        ("OH-1", "informed", "The applicant was told the decision.", None, "decision")
+    ]
+
+
 def test_the_officer_is_asked_to_call_and_records_it() -> None:
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
     rpc, gateway = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)

@@ -1,0 +1,176 @@
+"""Resolves who gets an applicant's notification: the person, or the company's members whose rights cover the case.
+
+What demands action then takes the first way that works:
+
+1. each recipient's own channels (`deliveries.fall_back`);
+2. the phone number of the case, for somebody whose account has no address (`sender.content_lookup`);
+3. a letter. A company gets one for all members, at its postal address or else its registered one;
+4. a call by an officer (`applicant_reached_reports`).
+
+A company keeps a message of its own for each event. Nobody reads it: it records whether the company was reached, and
+holds the notification while no member can get it. The members' copies name the company in `on_behalf_of`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from onehall.contracts.actors import Mandate, is_company
+from onehall.contracts.authorization import Target, is_in_scope
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import CaseSubmitted, CompanyChanged, CompanyMembersChanged
+from services.notify import store
+from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
+from services.notify.preferences.topics import (
+    ACTION,
+    COMPANY_INVITED,
+    MEMBER_REMOVED,
+    NEW_REPRESENTATIVE,
+    REPRESENTATIVE_REPLACED,
+    events_of,
+    topic_of,
+)
+
+HELD_DAYS: Final = 30
+
+# members and cases come from different queues, so a notification could otherwise miss somebody who joins or leaves
+_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:company, 0))")
+_MEMBERS = text("SELECT account, items FROM company_members WHERE company = :company ORDER BY account")
+_JOIN = text(
+    "INSERT INTO company_members (company, account, items) VALUES (:company, :account, :items)"
+    " ON CONFLICT (company, account) DO UPDATE SET items = excluded.items"
+)
+_LEAVE = text(
+    """
+    WITH gone AS (DELETE FROM company_members WHERE company = :company AND account = :account)
+    DELETE FROM deliveries
+    WHERE recipient = :account AND on_behalf_of = :company AND status = 'pending' AND event <> :kept
+    """
+)
+_HELD = text(
+    """
+    SELECT CAST(event_id AS text) AS event_id, event, recipient, at, number, item, department, answer_by, ticket
+    FROM messages AS own WHERE recipient = :company AND at > now() - make_interval(days => :days)
+        AND NOT EXISTS (SELECT FROM messages WHERE event_id = own.event_id AND recipient <> :company)
+    ORDER BY at, id
+    """
+)
+_WAITING = text(
+    """
+    SELECT on_behalf_of AS company, count(DISTINCT coalesce(number, item)) AS matters FROM messages
+    WHERE recipient = :account AND on_behalf_of <> '' AND read_at IS NULL AND event = ANY (:events)
+    GROUP BY on_behalf_of
+    """
+)
+_ADD_PART = text(
+    """
+    INSERT INTO bundle_parts (number, bundle)
+    SELECT :number, :bundle WHERE :bundle <> '-'
+    UNION SELECT :number, item FROM messages WHERE event_id = CAST(:filing AS uuid) AND recipient = :company
+    ON CONFLICT DO NOTHING
+    """
+)
+_BUNDLES = text("SELECT number, bundle FROM bundle_parts WHERE number = ANY (CAST(:numbers AS text[]))")
+_SAVE_NAME = text(
+    """
+    INSERT INTO company_names (company, name, version) VALUES (:company, :name, :version)
+    ON CONFLICT (company) DO UPDATE SET name = excluded.name, version = excluded.version
+    WHERE company_names.version < excluded.version
+    """
+)
+_TEXT_OF_CAUSE: Final = {"removed": MEMBER_REMOVED, "replaced": REPRESENTATIVE_REPLACED}
+
+
+def add_notification(session: Session, notice: store.Notice, channels: Sequence[str]) -> None:
+    """Notify an applicant, who may be a person or a company."""
+    if not is_company(notice.recipient):
+        store.add_notification(session, notice, channels)
+        return
+    session.execute(_LOCK, {"company": notice.recipient})
+    members = session.execute(_MEMBERS, {"company": notice.recipient}).all()
+    (target,) = _list_targets(session, [notice])
+    accounts = [account for account, items in members if _is_covered(target, items)]
+    # a company has no email address, so without members its mail falls back to a letter
+    store.add_notification(session, notice, [INBOX] if accounts else _channels_of(notice, DEFAULT_CHANNELS))
+    for account in accounts:
+        _notify_member(session, notice, account, channels)
+
+
+def record_bundle_part(session: Session, event: CaseSubmitted, filing: str) -> None:
+    """Save in which bundle a company's case was filed, because its later events do not say so. `filing` is the event id
+    of the message about the bundle's filing, which names the bundle for a part that begins later."""
+    if is_company(event.applicant):
+        values = {"number": event.number, "bundle": event.joint_item, "filing": filing, "company": event.applicant}
+        session.execute(_ADD_PART, values)
+
+
+def follow_name(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, CompanyChanged):
+        raise TypeError(f"{envelope.type} names no company")
+    session.execute(_SAVE_NAME, {"company": event.company, "name": event.company_name, "version": event.version})
+
+
+def follow_members(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, CompanyMembersChanged):
+        raise TypeError(f"{envelope.type} is about no company")
+    member = {"company": event.company, "account": event.account}
+    session.execute(_LOCK, member)
+    if event.change == "invited":
+        _announce(session, envelope, COMPANY_INVITED, event.account)
+    elif event.change == "left":
+        # a representative whom release 0.5 has replaced learns it only from the message about the new one
+        session.execute(_LEAVE, member | {"kept": NEW_REPRESENTATIVE})
+        if event.cause in _TEXT_OF_CAUSE:
+            _announce(session, envelope, _TEXT_OF_CAUSE[event.cause], event.account)
+    elif event.change == "joined":
+        _join(session, event)
+        if event.role == "representative":
+            for account in session.execute(_MEMBERS, member).scalars().all():
+                _announce(session, envelope, NEW_REPRESENTATIVE, account)
+
+
+def count_waiting(session: Session, account: str) -> dict[str, int]:
+    """Return for each company how many of its matters have unread messages that demand action."""
+    values = {"account": account, "events": events_of([ACTION])}
+    return {row.company: row.matters for row in session.execute(_WAITING, values)}
+
+
+def _join(session: Session, event: CompanyMembersChanged) -> None:
+    member = {"company": event.company, "account": event.account}
+    items = [] if event.items == "-" else event.items.split()
+    session.execute(_JOIN, member | {"items": items})
+    held = [store.Notice(**row._mapping) for row in session.execute(_HELD, member | {"days": HELD_DAYS})]
+    for notice, target in zip(held, _list_targets(session, held), strict=True):
+        if _is_covered(target, items):
+            _notify_member(session, notice, event.account, NOTIFICATION_CHANNELS)
+
+
+def _list_targets(session: Session, notices: Sequence[store.Notice]) -> list[Target]:
+    rows = session.execute(_BUNDLES, {"numbers": [notice.number for notice in notices]})
+    bundles = {row.number: row.bundle for row in rows}
+    return [Target(notice.recipient, notice.item or "", joint_item=bundles.get(notice.number)) for notice in notices]
+
+
+def _is_covered(target: Target, items: Sequence[str]) -> bool:
+    return not items or is_in_scope(Mandate(items=tuple(items)), target)
+
+
+def _announce(session: Session, envelope: Envelope, text_key: str, account: str) -> None:
+    notice = store.Notice(envelope.id, text_key, account, envelope.time, on_behalf_of=envelope.data.subject)
+    store.add_notification(session, notice, DEFAULT_CHANNELS)
+
+
+def _notify_member(session: Session, notice: store.Notice, account: str, channels: Sequence[str]) -> None:
+    own = replace(notice, recipient=account, on_behalf_of=notice.recipient, is_helped=False)
+    store.add_notification(session, own, _channels_of(notice, channels))
+
+
+def _channels_of(notice: store.Notice, channels: Sequence[str]) -> Sequence[str]:
+    return channels if topic_of(notice.event) == ACTION else [INBOX]
