@@ -18,18 +18,6 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Content, HoldingCompany, Result
 
-OF_MEMBER: Final = frozenset(
-    (
-        facts.NAME,
-        facts.DOCUMENT,
-        facts.ID_NUMBER,
-        facts.BIRTH_DATE,
-        facts.PHONE,
-        facts.MAIL,
-        facts.ADDRESS,
-        "registered-address",
-    )
-)
 _OF_COMPANY: Final = (facts.COMPANY_NAME, facts.CREDIT_CODE)
 
 
@@ -57,7 +45,7 @@ def load_company(tx: Transaction, holder: str) -> HoldingCompany | None:
 
 def restate(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], company: HoldingCompany) -> dict[str, Any]:
     """Return the answers with the company's current name, and without the member's identity."""
-    personal = list_marked(item, OF_MEMBER)
+    personal = list_marked(item, facts.OF_AGENT)
     restated = {name: value for name, value in answers.items() if name not in personal}
     names = list_marked(item, [facts.COMPANY_NAME])
     # Version skew with 0.5: it prints only answers, and its document would name nobody.
@@ -72,7 +60,7 @@ def to_compare(item: ServiceItem, holder: str, fields: Mapping[str, Any]) -> Map
     whichever member has filed."""
     if not is_company(holder):
         return fields
-    return {**fields, **dict.fromkeys(list_marked(item, OF_MEMBER.union(_OF_COMPANY)), holder)}
+    return {**fields, **dict.fromkeys(list_marked(item, facts.OF_AGENT.union(_OF_COMPANY)), holder)}
 
 
 def is_replaced(item: ServiceItem, holder: str, older: Mapping[str, Any], newer: Mapping[str, Any]) -> bool:
