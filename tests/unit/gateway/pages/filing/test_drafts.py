@@ -55,6 +55,17 @@ def test_a_draft_is_shown_as_typed() -> None:
     assert f'action="{QUESTIONS}"' in page
 
 
+def test_a_colleagues_draft_gets_the_members_own_facts_once() -> None:
+    def read(*_: Any) -> Any:
+        has_joined = bool(rpc.of("cases.join_draft"))
+        return FakeDraft(VERSIONED, FORM if has_joined else {}).read() | {"is_new_to_member": not has_joined}
+
+    rpc, gateway = signed_in({"cases.get_draft": read, "cases.join_draft": None})
+    for _ in range(2):
+        assert 'value="张三"' in gateway.get(QUESTIONS).text
+    assert len(rpc.of("cases.join_draft")) == 1
+
+
 def test_a_page_saves_all_that_it_asks_and_nothing_else() -> None:
     rpc, gateway = signed_in({})
     left = answer(gateway, {"full_name": "李四", "leave": "1", "odd": "1"})

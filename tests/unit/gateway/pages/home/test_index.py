@@ -65,6 +65,7 @@ def test_a_company_is_offered_services_for_businesses_and_no_life_events(subject
     _, gateway = acting({"identity.get_acting": chosen, "cases.get_guide": GUIDE, "cases.get_overview": overview()})
     page = gateway.get("/").text
     assert ("/items/birth" in page) is not is_company
+    assert ("孩子" in page) is not is_company
     assert ("/?audience=organisation" in page) is is_company
 
 
