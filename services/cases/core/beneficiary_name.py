@@ -18,9 +18,9 @@ from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import COMPANY_PREFIX, is_company
 from services.cases.core import handler_id_masking
 from services.cases.core.authorization_sql import Scope, in_scope
-from services.cases.core.parties.domain import Company
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
+from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case
 
 MAX_NAME_LENGTH: Final = 100

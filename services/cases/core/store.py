@@ -44,7 +44,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.parties.domain import Company
+from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from chassis.db.database import Session
 from onehall.contracts.events import CompanyChanged
 from services.cases.core.parties import store
-from services.cases.core.parties.domain import Company
 from services.cases.core.transaction import Transaction
+from services.cases.rules.company import Company
 
 
 def save_announced(session: Session, event: CompanyChanged) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from onehall.contracts.actors import COMPANY_PREFIX
-from services.cases.core.parties.domain import Company
+from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
 
