@@ -89,7 +89,7 @@ def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subsc
     owner = subscription.owner
     source_kind = ORGANISATION if tx.actor.organisation else DEPARTMENT
     is_request = kind is EvidenceRequested
-    waiting = evidence_store.list_waiting(tx.session, source_kind, owner, area=None, after=None, limit=1)
+    waiting = evidence_store.list_waiting(tx.session, source_kind, owner, reader=tx.actor, after=None, limit=1)
     request = waiting[0] if waiting and not is_request else _request_evidence(tx, source_kind, owner)
     if request is None:
         case = _newest(tx, subscription) or _file(tx, _matching_item(tx, subscription))

@@ -12,7 +12,6 @@ from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from onehall.contracts.questions import conditional_documents
-from onehall.contracts.regions import area_of
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.beneficiary_name import list_named
@@ -151,7 +150,7 @@ def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> dic
     person."""
     kind, source = _require_source(tx.actor)
     size = pagination.require_limit(limit)
-    rows = store.list_waiting(tx.session, kind, source, area_of(tx.actor), _decode_cursor(cursor), size + 1)
+    rows = store.list_waiting(tx.session, kind, source, tx.actor, _decode_cursor(cursor), size + 1)
     page = pagination.page(rows, size, key=_key, view=lambda each: views.request_view(each, tx.catalogue))
     if kind == domain.ORGANISATION:
         agreements = source_store.agreements_of(tx.session, source)

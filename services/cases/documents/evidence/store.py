@@ -14,6 +14,9 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
+from onehall.contracts.actors import Actor
+from onehall.contracts.regions import area_of
+from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.documents.evidence.domain import Content, Evidence
 
 ASKED_AGAIN = "asked-anew"
@@ -104,9 +107,9 @@ _WAITING = text(
     f"""
     SELECT {_COLUMNS} FROM evidence
     WHERE source_kind = :kind AND source = :source AND status IN ('asked', 'overdue') AND origin IS NULL
-        AND number IS NOT NULL
-        AND (CAST(:area AS text) IS NULL OR EXISTS (
-            SELECT FROM cases WHERE cases.number = evidence.number AND {in_area("cases.region")}))
+        AND EXISTS (
+            SELECT FROM cases WHERE cases.number = evidence.number AND {in_area("cases.region")} AND {is_unrelated()}
+        )
         AND (CAST(:after_due AS timestamptz) IS NULL OR (due_at, id) > (:after_due, CAST(:after_id AS uuid)))
     ORDER BY due_at, id LIMIT :most
     """  # noqa: S608
@@ -257,14 +260,14 @@ def list_earlier(
 
 
 def list_waiting(
-    session: Session, kind: str, source: str, area: str | None, after: tuple[datetime, str] | None, limit: int
+    session: Session, kind: str, source: str, reader: Actor, after: tuple[datetime, str] | None, limit: int
 ) -> list[Evidence]:
     """List a source's open requests, the most urgent first. The content is not decrypted.
 
-    `after` is the `due_at` and the `id` of the last request on the previous page. `area` limits the list to cases that
-    are decided there.
+    `after` is the `due_at` and the `id` of the last request on the previous page. The reader gets the cases of their
+    area, except those that count as their own.
     """
-    values: dict[str, Any] = {"kind": kind, "source": source, "area": area, "most": limit}
+    values = conflict_values(reader) | {"kind": kind, "source": source, "area": area_of(reader), "most": limit}
     values |= {"after_due": after[0] if after else None, "after_id": after[1] if after else None}
     return [Evidence(*row) for row in session.execute(_WAITING, values)]
 

@@ -346,7 +346,8 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
             text(
                 "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
                 " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text;"
-                " ALTER TABLE cases ADD joint_item text, ADD IF NOT EXISTS stated_company text;"
+                " ALTER TABLE cases ADD joint_item text, ADD stated_company text, ADD stated_code text,"
+                " ADD call_task text;"
                 " ALTER TABLE case_staff ADD represents text"
             )
         )
