@@ -90,7 +90,7 @@ def present_message(
 ) -> dict[str, Any]:
     known = helpers.get(row.number, {}) if row.is_helped else {}
     texts = {locale: _text(row, locale, names, base_url, contents[locale], known) for locale in LOCALES}
-    topic = Topic(row.event, row.number, row.item)
+    topic = Topic(row.event, row.number, row.item, on_behalf_of=row.on_behalf_of)
     return {
         "id": str(row.id),
         "at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
@@ -126,6 +126,7 @@ def _text(
         successor_names=names.get(row.number, {}),
         ticket=row.ticket,
         company_name=row.company_name,
+        on_behalf_of=row.on_behalf_of,
     )
     return render(topic, locale, names.get(row.item, {}), base_url, contents)
 

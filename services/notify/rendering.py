@@ -124,7 +124,7 @@ class Topic:
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
     text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
-    `company_name` is the company as whose member they get the message.
+    `company_name` is the company as whose member they get the message, and `on_behalf_of` its account.
     """
 
     event: str
@@ -136,12 +136,20 @@ class Topic:
     successor_names: ItemNames = field(default_factory=dict)
     ticket: TicketFacts | None = None
     company_name: str | None = None
+    on_behalf_of: str | None = None
 
     @property
     def successor(self) -> str | None:
         return self.number if self.event == ITEM_WITHDRAWN else None
 
     def link(self, base_url: str) -> str:
+        url = self._url(base_url)
+        # these pages name no case, so they would open as the member's own
+        if self.on_behalf_of and (self.event.startswith("draft.") or self.event in (*OF_TICKETS, APPLY_NOW)):
+            return f"{url}?for-company={self.on_behalf_of}"
+        return url
+
+    def _url(self, base_url: str) -> str:
         if self.event.startswith("draft."):
             page = f"items/{self.successor or self.item}" if self.event == ITEM_WITHDRAWN else "cases"
             return f"{base_url}/{page}"

@@ -242,6 +242,7 @@ class Notifications:
             claim.department,
             ticket=claim.ticket,
             company_name=claim.company_name,
+            on_behalf_of=claim.on_behalf_of,
         )
         if topic.successor:
             topic = replace(topic, successor_names=await self._names.get(topic.successor) or {})

@@ -77,6 +77,17 @@ def test_members_are_notified_of_their_services_until_they_leave(company):
     assert company.mails() == ["b", "b"]
 
 
+@pytest.mark.parametrize(("event", "page"), [("draft.expiring", "/cases"), ("reminder.apply-now", "/items/food/apply")])
+def test_a_link_without_a_case_names_the_company(company, event, page):
+    company.change("a")
+    company.notify(event, number=None)
+    (message,) = queries.present_inbox(company.do(queries.list_inbox, "a", None, 9), lambda _: {}, "")["items"]
+    (thread,) = inbox_threads.present_threads(company.do(inbox_threads.open_inbox, "a", None, 9), lambda _: {}, "")[
+        "items"
+    ]
+    assert message["page"] == thread["messages"][0]["page"] == f"{page}?for-company={COMPANY}"
+
+
 def test_a_notification_waits_for_the_first_member(company):
     company.notify()
     company.change("a")

@@ -144,8 +144,9 @@ def test_the_departments_worklist_shows_a_request_with_its_reason(office):
     assert listed[number]["note"] == "wrong person"
     assert page["counts"]["to-confirm"] >= 1
     stranger = office.officer(department="market-regulation")
-    page = office.do(stranger, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
-    assert number not in [each["number"] for each in page["items"]]
+    for reader in (stranger, replace(office.colleague, represents=(office.citizen.subject,))):
+        page = office.do(reader, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+        assert number not in [each["number"] for each in page["items"]]
     office.do(office.approver, confirmation_commands.end, number, request)
 
 

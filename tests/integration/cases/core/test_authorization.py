@@ -69,6 +69,22 @@ def test_the_sql_twin_agrees_with_the_rule(cases_database, subject, represents, 
                 assert row.is_unrelated is (related is Relation.NONE)
 
 
+def test_conflicts_are_found_in_indexes(cases_database):
+    many = """
+        INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel, submitted_at,
+            updated_at, status, sequence, form, request_digest, agents)
+        SELECT n, 'food', 1, 'tax', '511602', 'licence', n / 2, 'web', now(), now(), 'withdrawn', 1, '{}', '',
+            CASE WHEN mod(n, 3) = 0 THEN n END
+        FROM generate_series(1, 10000) AS n
+    """
+    values = sql.conflict_values(Actor("a", "web", represents=("company:1",)))
+    with cases_database.transaction() as session:
+        session.execute(text(f"{many}; ANALYZE cases"))
+        plan = "\n".join(session.execute(text(f"EXPLAIN {sql.WITH_CONFLICTS} TABLE conflicts"), values).scalars())
+        session.rollback()
+    assert "Seq Scan" not in plan, plan
+
+
 @pytest.fixture
 def birth(cases_database):
     return Birth(cases_database, Actor(str(uuid.uuid4()), "web"))

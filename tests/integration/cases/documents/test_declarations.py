@@ -224,6 +224,7 @@ def test_what_a_grant_rests_on_is_to_be_checked_within_the_days_of_the_item(offi
     late = office.to_check(now=datetime(2026, 3, 31, 2, 0, tzinfo=UTC), limit=1)
     assert [each["is_late"] for each in late if each["number"] == number] == [True]
     assert office.to_check(actor=FOREIGNER) == []
+    assert found not in office.to_check(actor=replace(OFFICER, represents=(office.citizen.subject,)))
 
     office.check(number)
     assert office.history(number)[-1] == ("case.declaration-checked", {"outcome": "confirmed"}, None)

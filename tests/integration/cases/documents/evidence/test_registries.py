@@ -266,7 +266,7 @@ def test_an_organisations_client_reads_and_answers_requests_under_its_agreement_
     with hall.database.transaction() as session:
         (waiting,) = queries.list_requests(transaction(session, PROGRAM), None, None)["items"]
         shown = queries.get_request(transaction(session, PROGRAM, id_number=hall.id_number, now=hall.now), known)
-        biased = replace(PROGRAM, represents=(hall.row(known).applicant,))
+        biased = replace(PROGRAM, represents=(hall.citizen.subject,))
         assert queries.list_requests(transaction(session, biased), None, None)["items"] == []
     assert (waiting["id"], shown["keys"]["mother_id_number"]) == (known, MOTHER)
     with pytest.raises(InvalidInput):
