@@ -23,6 +23,7 @@ from cli.common.identity_context import (
     key_name,
     keys_of,
     note_change,
+    notice_keys,
     vault,
 )
 from cli.common.settings_and_databases import cases_database, identity_database
@@ -31,6 +32,7 @@ from services.cases.catalogue.cache import load
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.documents.results.backfill import rehash
+from services.identity.authentication.security_notices.key_rotation import rotate_codes
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 from services.identity.oauth import signing_keys
 from services.identity.oauth.signing_keys import StoredKey
@@ -124,6 +126,7 @@ def reseal() -> None:
     database = identity_database()
     with explaining_key_errors():
         lost = _reencrypt_columns(database, "cookie", ENCRYPTED_COLUMNS, cipher)
+        click.echo(f"{rotate_codes(database, notice_keys())} codes of invitations and notices were encrypted again")
         count, undecryptable = persons.reencrypt(database, vault())
     click.echo(f"{count} ID numbers, phone numbers and email addresses were encrypted again")
     lost += (

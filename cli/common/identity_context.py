@@ -20,7 +20,7 @@ from onehall.contracts.access import COMMAND_LINE
 from onehall.contracts.actors import Actor
 from services.identity.core.encryption import Cipher, DecryptionError, InvalidEncryptionKey
 from services.identity.core.identifiers.vault import Vault
-from services.identity.core.key_derivation import Keys
+from services.identity.core.key_derivation import Keys, NoticeKeys
 from services.identity.core.transaction import Call, Configuration
 from services.identity.people.staff import queries
 
@@ -90,6 +90,10 @@ def vault() -> Vault:
     is missing or cannot be used."""
     with explaining_key_errors():
         return Vault(*_cookie_keys())
+
+
+def notice_keys() -> NoticeKeys:
+    return _keys().notices
 
 
 def user_name_of(session: Session, identifier: str) -> str:

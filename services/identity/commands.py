@@ -27,6 +27,7 @@ from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
 from services.identity.core.clients.domain import Client, require_valid_client
 from services.identity.core.encryption import hash_secret, new_secret
+from services.identity.core.identifiers import invited
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import ID_NUMBER, Particulars
 from services.identity.core.rate_limits import store as limit_store
@@ -155,6 +156,7 @@ _REMOVERS = (
     notice_store.remove_expired,
     request_store.remove_expired,
     companies.remove_expired,
+    invited.remove_expired,
     presence_store.remove_expired,
     counter_visits.remove_expired,
     registrations_under_way.remove_expired,

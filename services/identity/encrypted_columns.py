@@ -1,7 +1,8 @@
 """Lists the columns whose values are encrypted with ONEHALL_COOKIE_KEY. After a key rotation, `onehall key reseal`
 re-encrypts them.
 
-Two kinds of encrypted data are not in the list. Identifiers, such as ID numbers, also have a blind index that depends
+Three kinds of encrypted data are not in the list. The codes of security notices have a keyed hash, so
+`security_notices.key_rotation` handles them. Identifiers, such as ID numbers, also have a blind index that depends
 on the key, so `persons.key_rotation.reencrypt` handles them. And the refresh token that follows a used one is encrypted
 with the used one, not with this key.
 """

@@ -111,6 +111,7 @@ class NoticeKeys:
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:
         roots = [key for key in (cookie_key, other_key) if key]
         self._keys = [(derive(key, f"{_NOTICES}.codes"), derive(key, f"{_NOTICES}.hashes")) for key in roots]
+        self._cipher = Cipher(cookie_key, "security-notices.kept-codes", other_key)
 
     def make(self, notice: str) -> tuple[str, str]:
         """Return a new code for the security notice with this id, and the hash under which the code is stored."""
@@ -118,11 +119,18 @@ class NoticeKeys:
         code = _notice_code(code_key, notice)
         return code, _hash_of(hash_key, code)
 
-    def recompute(self, notice: str, code_hash: str) -> str | None:
+    def recompute(self, notice: str, code_hash: str, encrypted: bytes | None) -> str | None:
         """Return the code of a security notice that was made before, for sending it again. Return None if the key that
-        made the code is no longer set."""
+        made the code is no longer set. `encrypted` is the code, if `rotate` has carried it over from an earlier key."""
+        if encrypted is not None:
+            code = self._cipher.decrypt_or_none(bytes(encrypted), notice.encode())
+            return code.decode() if code else None
         made = ((_notice_code(code_key, notice), hash_key) for code_key, hash_key in self._keys)
         return next((code for code, hash_key in made if hmac.compare_digest(_hash_of(hash_key, code), code_hash)), None)
+
+    def rotate(self, notice: str, code: str) -> tuple[str, bytes]:
+        """Return the hash and the ciphertext under the current key for a code that an earlier key has made."""
+        return self.hashes(code)[0], self._cipher.encrypt(code.encode(), notice.encode())
 
     def hashes(self, code: str) -> list[str]:
         """Return all hashes under which the code of a security notice may be stored. Capital letters, spaces and

@@ -52,7 +52,9 @@ def _decrypt(vault: Vault, row: Any) -> str | None:
 
 
 def _code(tx: Transaction, row: Any) -> str | None:
-    return make_code(tx, row.id) if row.code_hash is None else tx.keys.notices.recompute(row.id, row.code_hash)
+    if row.code_hash is None:
+        return make_code(tx, row.id)
+    return tx.keys.notices.recompute(row.id, row.code_hash, row.sealed_code)
 
 
 def make_code(tx: Transaction, notice: str) -> str:

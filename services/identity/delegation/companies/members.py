@@ -19,6 +19,7 @@ from onehall.contracts.responses.companies import MANAGER, MAX_COMPANIES, MAX_MA
 from services.identity.authentication.auth_factors.sign_in_methods import require_not_refused
 from services.identity.core import store as identity_store
 from services.identity.core.assurance import CHECKED
+from services.identity.core.identifiers import invited as invited_identifiers
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import PHONE, mask, require_document
 from services.identity.core.rate_limits.domain import COMPANY_INVITATION
@@ -27,6 +28,7 @@ from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import store
 from services.identity.delegation.companies.announcement import announce
 from services.identity.delegation.companies.domain import (
+    INVITATION_LIFETIME,
     MANAGED_ROLES,
     MAX_COMPANIES_OF_STAFF,
     CompanyMember,
@@ -73,7 +75,8 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
         raise invalid("/person", "not", "yourself")
     members = store.list_members(session, own.company, tx.now)
     _require_representative(members, "invite_member")
-    if earlier := next((each for each in members if each.named_index == index and own.can_remove(each)), None):
+    indexes = vault.indexes(*number)
+    if earlier := next((each for each in members if each.named_index in indexes and own.can_remove(each)), None):
         if (earlier.role, earlier.items) == (role, covered):
             return earlier.id
         remove(tx, earlier)
@@ -87,6 +90,7 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
         str(uuid.uuid4()), own.company, invited, role, tx.now, tx.actor.subject, covered, mask(*number), index
     )
     store.add(session, invitation)
+    invited_identifiers.keep(session, vault, own.company, number, tx.now + INVITATION_LIFETIME)
     if invited is not None:
         publish(tx, invitation, "invited")
     return invitation.id
@@ -143,6 +147,7 @@ def review(tx: Transaction, membership: str, keep: bool) -> None:
 def leave_all(tx: Transaction, person: str) -> None:
     for member in _lock_memberships(tx, person):
         remove(tx, member)
+    store.forget_candidate(tx.session, person)
 
 
 def remove_invited_since(tx: Transaction, person: str, since: datetime) -> None:

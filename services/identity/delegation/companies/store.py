@@ -4,11 +4,12 @@ otherwise."""
 from __future__ import annotations
 
 import uuid
+from collections.abc import Mapping
 from dataclasses import asdict, fields
 from datetime import datetime
 from typing import Any, Final
 
-from sqlalchemy import Row, Select, any_, delete, func, insert, select, update
+from sqlalchemy import Row, Select, any_, delete, func, insert, select, text, update
 
 from chassis.db.database import Session
 from onehall.contracts.actors import COMPANY_PREFIX
@@ -201,6 +202,25 @@ def end_invitations(session: Session, company: str, person: str, by: str, now: d
 def move(session: Session, source: str, account: str) -> None:
     """Give all rows of a person, ended ones too, to their other account."""
     session.execute(update(company_members).where(_MEMBER.person == source).values(person=account))
+    session.execute(update(companies).where(companies.c.candidate == source).values(candidate=account))
+
+
+def forget_candidate(session: Session, person: str) -> None:
+    """End the person's wait for a second clerk who confirms them as a representative."""
+    waiting = update(companies).where(companies.c.candidate == person)
+    session.execute(waiting.values(candidate=None, candidate_clerk=None, candidate_at=None))
+
+
+def replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
+    """Give open invitations the blind indexes of a new key. `indexes` maps the old ones to the new ones."""
+    statement = text(
+        """
+        UPDATE company_members SET named_index = changed.new
+        FROM unnest(CAST(:old AS bytea[]), CAST(:new AS bytea[])) AS changed (old, new)
+        WHERE named_index = changed.old AND accepted_at IS NULL
+        """
+    )
+    session.execute(statement, {"old": list(indexes), "new": list(indexes.values())})
 
 
 def remove_expired(session: Session, now: datetime) -> None:

@@ -17,6 +17,7 @@ from services.identity.authentication.security_notices.commands import notify_ch
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.identifiers import domain as identifiers
+from services.identity.core.identifiers import invited
 from services.identity.core.rate_limits.domain import MANDATE_REQUEST, REQUESTED_PHONE
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
 from services.identity.core.rate_limits.store import take
@@ -60,6 +61,7 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     # if the person has declined such a request before, send no message. They still find the request after signing in
     is_welcome = not store.was_declined(session, agent, indexes)
     store.add(session, request)
+    invited.keep(session, tx.keys.vault, agent, (_PHONE, number), now + domain.ANSWER_PERIOD)
     if is_welcome and not take(session, [tx.keys.limits.bucket(REQUESTED_PHONE, number)], now):
         announce(tx, number, locale)
     return request.id

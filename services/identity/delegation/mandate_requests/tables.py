@@ -13,7 +13,7 @@ mandate_requests = Table(
     Column("id", UUID(as_uuid=False), primary_key=True),
     Column("agent", Text, ForeignKey("accounts.subject"), nullable=False),
     # the blind index of the phone number, as in the table `identifiers`. At key rotation, it is replaced together with
-    # the one there. Requests to people without an account are then no longer found, so they must be made again
+    # the one there or in `invited_identifiers`
     Column("phone_index", LargeBinary, nullable=False),
     Column("named", Text, nullable=False),  # the number, masked
     Column("item", Text),  # null for everything

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
-from chassis.db.database import Database
+from chassis.db.database import Database, Session
 from services.identity.authentication.security_notices.tables import security_notice_addresses
 from services.identity.core.identifiers import store
-from services.identity.core.identifiers.tables import identifiers
+from services.identity.core.identifiers.tables import identifiers, invited_identifiers
 from services.identity.core.identifiers.vault import Vault
-from services.identity.delegation.mandate_requests.store import replace_indexes
+from services.identity.delegation.companies import store as companies
+from services.identity.delegation.mandate_requests import store as mandate_requests
 
 _BATCH_SIZE = 500
 """How many rows are locked at the same time. A sign-in that needs one of them waits for some tenths of a second at
@@ -27,16 +29,21 @@ def reencrypt(database: Database, vault: Vault) -> tuple[int, int]:
     while _encrypt_plain_emails(database, vault):
         pass
     done = failed = 0
-    for table in (identifiers, security_notice_addresses):
+    for table in (identifiers, security_notice_addresses, invited_identifiers):
         after: tuple[Any, ...] | None = None
         is_first = True
         while is_first or after is not None:
             with database.transaction() as session:
                 reencrypted, undecryptable, after = store.reencrypt(
-                    session, vault, table, after, _BATCH_SIZE, replace_indexes
+                    session, vault, table, after, _BATCH_SIZE, _replace_indexes
                 )
             done, failed, is_first = done + reencrypted, failed + undecryptable, False
     return done, failed
+
+
+def _replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
+    mandate_requests.replace_indexes(session, indexes)
+    companies.replace_indexes(session, indexes)
 
 
 def _encrypt_plain_emails(database: Database, vault: Vault) -> int:

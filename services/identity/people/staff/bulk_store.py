@@ -61,7 +61,7 @@ _EXTEND = text(
     )
     UPDATE security_notices AS notice SET expires_at = :until FROM extended
     WHERE notice.subject = extended.subject AND notice.recovery = extended.id AND notice.used_at IS NULL
-    RETURNING notice.subject, notice.id, notice.code_hash
+    RETURNING notice.subject, notice.id, notice.code_hash, notice.sealed_code
     """  # noqa: S608 - of constants
 )
 _END = text(
@@ -121,7 +121,7 @@ def address_invitations(session: Session, notices: Collection[str]) -> list[Row[
 
 
 def extend_invitations(session: Session, subjects: Collection[str], now: datetime, until: datetime) -> list[Row[Any]]:
-    """Extend the invitations that still work, and return the `subject`, `id` and `code_hash` of their notices."""
+    """Extend the invitations that still work, and return their notices, with what gives their codes."""
     return list(session.execute(_EXTEND, {"subjects": list(subjects), "now": now, "until": until}))
 
 

@@ -76,7 +76,7 @@ def print_slips(
     codes = {
         row.subject: code
         for row in bulk_store.extend_invitations(tx.session, invited, tx.now, until)
-        if (code := tx.keys.notices.recompute(row.id, row.code_hash))
+        if (code := tx.keys.notices.recompute(row.id, row.code_hash, row.sealed_code))
     }
     codes |= invite(tx, invited - codes.keys(), send=False)
     commands.record_changes(tx, dict.fromkeys(invited, "invitation-printed"))
