@@ -133,7 +133,11 @@ def replace_key_prefix(session: Session, name: str, old: str, new: str, data: Ma
     """Give the events whose keys begin with `old` the prefix `new`, which must not begin with `old`, and merge `data`
     into theirs. An event whose new key is taken is cancelled."""
     session.execute(_REPLACE_PREFIX, {"name": name, "old": old, "new": new, "data": json.dumps(dict(data))})
-    session.execute(_CANCEL_PREFIX, {"name": name, "old": old})
+    cancel_key_prefix(session, name, old)
+
+
+def cancel_key_prefix(session: Session, name: str, prefix: str) -> None:
+    session.execute(_CANCEL_PREFIX, {"name": name, "old": prefix})
 
 
 def time_of(session: Session, name: str, key: str) -> datetime | None:

@@ -7,8 +7,9 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any, Final
 
-from gateway.rpc.calls import Calls
+from gateway.rpc.calls import Calls, UnknownMethod
 from gateway.rpc_methods import cases, identity, notify, rating
+from onehall.contracts.responses.personal_data import OwnReminder
 
 PAGE_SIZE: Final = 100
 MAX_PAGES: Final = 20
@@ -20,29 +21,37 @@ async def gather(calls: Calls) -> dict[str, Any]:
     """Return all data that the platform has about the person. If one service fails, raise its error: half a file would
     look like a whole one.
 
-    `cases`, `messages`, `certificates` and `written_messages` each have `next`: the cursor with which the API returns
-    the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those to
-    departments.
+    `cases`, `messages`, `certificates`, `evidence` and `written_messages` each have `next`: the cursor with which the
+    API returns the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those
+    to departments.
 
-    Each page of the list of cases takes two RPCs. That makes 105 RPCs for the largest file, and ten for nearly
+    Each page of the list of cases takes two RPCs. That makes 127 RPCs for the largest file, and 13 for nearly
     everybody.
     """
     # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
     known: dict[str, Any] = await calls.call(identity.get_personal_data)
-    filed, waiting, drafts, tickets, declined, messages, preferences, certificates, written = await asyncio.gather(
-        _pages(lambda cursor: _cases(calls, cursor)),
-        calls.call(cases.list_own_waiting),
-        calls.call(cases.list_own_drafts),
-        calls.call(cases.get_own_tickets),
-        calls.call(cases.list_declined_offers),
-        _pages(lambda cursor: calls.call(notify.list_inbox, cursor, PAGE_SIZE)),
-        calls.call(notify.get_preferences),
-        _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
-        _pages(lambda cursor: calls.call(rating.list_written, cursor, PAGE_SIZE)),
-    )
-    lists = {"drafts": drafts, "messages": messages, "preferences": preferences, "certificates": certificates}
-    others = {"waiting_parts": waiting, "written_messages": written, "declined_offers": declined, "tickets": tickets}
-    return known | {"cases": filed} | others | lists
+    parts: dict[str, Awaitable[Any]] = {
+        "cases": _pages(lambda cursor: _cases(calls, cursor)),
+        "waiting_parts": calls.call(cases.list_own_waiting),
+        "written_messages": _pages(lambda cursor: calls.call(rating.list_written, cursor, PAGE_SIZE)),
+        "declined_offers": calls.call(cases.list_declined_offers),
+        "tickets": calls.call(cases.get_own_tickets),
+        "drafts": calls.call(cases.list_own_drafts),
+        "messages": _pages(lambda cursor: calls.call(notify.list_inbox, cursor, PAGE_SIZE)),
+        "preferences": calls.call(notify.get_preferences),
+        "certificates": _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
+        "evidence": _pages(lambda cursor: calls.call(cases.list_own_evidence, cursor, PAGE_SIZE, True)),
+        "reminders": _reminders(calls),
+    }
+    return known | dict(zip(parts, await asyncio.gather(*parts.values()), strict=True))
+
+
+async def _reminders(calls: Calls) -> list[OwnReminder] | None:
+    try:
+        return await calls.call(cases.get_own_reminders)
+    except UnknownMethod:
+        # Version skew with 0.5: it cannot list them, and an empty list would say that there are none.
+        return None
 
 
 async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:

@@ -11,7 +11,15 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from onehall.contracts.events import EVENTS, AccountsJoined, CompanyChanged, Event, EvidenceAnswered, StaffEvent
+from onehall.contracts.events import (
+    EVENTS,
+    AccountErased,
+    AccountsJoined,
+    CompanyChanged,
+    Event,
+    EvidenceAnswered,
+    StaffEvent,
+)
 
 SERVICES = ("identity", "cases", "notify", "rating")
 
@@ -125,8 +133,8 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
     """Return the event types of the publisher `source` that a service gets.
 
     Events about accesses to citizens' data go only to the service that keeps the access log. From `identity`, changes
-    of staff go only to `WORKPLACES`, which get nothing else but joined accounts and changed companies. The other
-    services get all other events of `identity`.
+    of staff go only to `WORKPLACES`, which get nothing else but joined or erased accounts and changed companies.
+    The other services get all other events of `identity`.
     """
     if service == ACCESS_LOG:
         return tuple(event for event in events_of(source) if event.is_alone)
@@ -134,7 +142,8 @@ def heard_by(service: str, source: str) -> tuple[type[Event], ...]:
         return tuple(
             event
             for event in events_of(source)
-            if event in (AccountsJoined, CompanyChanged) or issubclass(event, StaffEvent) == (service in WORKPLACES)
+            if event in (AccountErased, AccountsJoined, CompanyChanged)
+            or issubclass(event, StaffEvent) == (service in WORKPLACES)
         )
     return tuple(event for event in events_of(source) if not event.is_alone)
 

@@ -9,19 +9,24 @@ from sqlalchemy import select
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.personal_data import OwnReminder
 from onehall.contracts.responses.queue_tickets import OwnTicket
-from services.cases.core import store
+from services.cases.casework.reminders import store as reminders
+from services.cases.casework.step_records.queries import records_for
+from services.cases.core import contact_details, store
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.form_versions.store import load_for_parts
 from services.cases.core.joint_parts import store as joint
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, entry_view
-from services.cases.documents.evidence.draft_cleanup import end_of_drafts
+from services.cases.core.views import case_view, entry_view, time_view
+from services.cases.documents.applicant_identity.store import list_filers
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.declarations import store as declarations
 from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import listed_view
 from services.cases.hall_queue import retention as tickets
-from services.cases.lists.my_cases import store as overview
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -36,9 +41,17 @@ def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
     anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
+    drafts = draft_store.list_whole(tx.session, tx.ciphers.drafts, tx.actor.subject, MAX_DRAFTS)
+    files = attachments.list_of_many(tx.session, tx.ciphers.files, drafts=[draft.id for draft in drafts])
     return [
-        listed_view(draft, tx) | {"form": draft.form, "left_over": dict(draft.left_over), "is_lost": draft.is_lost}
-        for draft in draft_store.list_whole(tx.session, tx.ciphers.drafts, tx.actor.subject, MAX_DRAFTS)
+        {
+            **listed_view(draft, tx),
+            "form": draft.form,
+            "left_over": dict(draft.left_over),
+            "is_lost": draft.is_lost,
+            "files": [attachment_view(file) for file in files[draft.id]],
+        }
+        for draft in drafts
     ]
 
 
@@ -64,17 +77,9 @@ def get_own_tickets(tx: Transaction) -> list[OwnTicket]:
     return tickets.export(tx.session, tx.actor.subject)
 
 
-def discard_own_drafts(tx: Transaction) -> None:
-    """Delete all drafts of a person whose account is closed, and the list of recommendations that they do not want to
-    see. Cancel their bookings.
-
-    Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
-    """
+def get_own_reminders(tx: Transaction) -> list[OwnReminder]:
     _require_themselves(tx.actor)
-    tickets.forget_account(tx.session, tx.actor.subject)
-    end_of_drafts(tx.session, tx.actor.subject)
-    draft_store.delete_all(tx.session, tx.actor.subject)
-    overview.forget(tx.session, tx.actor.subject)
+    return [OwnReminder(item=item, at=time_view(at)) for item, at in reminders.list_all(tx.session, tx.actor.subject)]
 
 
 def _require_themselves(actor: Actor) -> None:
@@ -101,13 +106,29 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     for entry in tx.session.execute(lines):
         entries[entry.number].append(entry)
     changes = form_versions.list_for_cases(tx, rows[:size], entries)
+    files = attachments.list_of_many(tx.session, tx.ciphers.files, numbers=numbers)
+    declared = declarations.list_of_cases(tx.session, numbers)
+    contacts = contact_details.load(tx, rows[:size])
+    filers = list_filers(tx, [case.joint or case.number for case in rows[:size]])
 
     def view(case: Case) -> dict[str, Any]:
+        procedure = tx.item(case.item, case.item_version).procedure
+        attached = files[case.number]
+        filer = filers.get(case.joint or case.number)
         return {
             **case_view(case, tx.catalogue),
             "form": forms[case.number],
             "answer_changes": changes[case.number],
             "history": [entry_view(entry) for entry in entries[case.number]],
+            "files": [attachment_view(file) for file in attached if not (file.is_of_step or file.is_result)],
+            "steps": records_for(tx, case, procedure, attached, entries[case.number]),
+            "declarations": [
+                {"document": declaration.document, "declared_at": time_view(declaration.declared_at)}
+                for declaration in declared[case.number]
+            ],
+            "contact": contacts[case.number]._asdict(),
+            # What is recorded of an agent is the agent's data.
+            "filed_as": filer["person"] if filer else None,
         }
 
     return page(rows, size, key=lambda case: case.number, view=view)

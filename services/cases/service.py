@@ -8,7 +8,8 @@ from chassis.db.job_scheduler import Due
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
-from services.cases import account_merge, personal_data_export
+from onehall.contracts.events import AccountErased
+from services.cases import account_erasure, account_merge, personal_data_export
 from services.cases.casework.service import CaseworkEntrypoints
 from services.cases.catalogue_entrypoints import CatalogueEntrypoints
 from services.cases.city_entrypoints import CityEntrypoints
@@ -44,7 +45,8 @@ class CasesService(
     list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
     get_own_tickets = rpc_in_transaction(personal_data_export.get_own_tickets)
     list_own_waiting = rpc_in_transaction(personal_data_export.list_own_waiting)
-    discard_own_drafts = rpc_in_transaction(personal_data_export.discard_own_drafts)
+    get_own_reminders = rpc_in_transaction(personal_data_export.get_own_reminders)
+    discard_own_drafts = rpc_in_transaction(account_erasure.discard_own_drafts)
 
     @timer(interval=600)
     def prune_looks(self) -> None:
@@ -52,6 +54,11 @@ class CasesService(
         with self.transaction() as tx:
             cooldown_keys.prune(tx.session, tx.now)
             next_case.prune(tx.session, tx.now)
+
+    @on_event("account.erased", at_once=True)
+    def on_account_erased(self, session: Session, envelope: Envelope) -> None:
+        assert isinstance(envelope.data, AccountErased)  # noqa: S101 - on_event selects by type
+        account_erasure.erase_account(session, envelope.data.account)
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:

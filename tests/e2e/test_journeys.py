@@ -3,6 +3,7 @@ without the demo. `tests/journeys` has the values and the invariants, and `docs/
 
 from __future__ import annotations
 
+import time
 from contextlib import closing
 
 import pytest
@@ -11,8 +12,12 @@ from tests.conftest import PORT, STATE
 from tests.journeys.city import SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
-from tests.journeys.story import travel
+from tests.journeys.personal_data import Audit
+from tests.journeys.story import PATIENCE_SECONDS, travel
+from tests.journeys.traces import UNTRACED, leave_traces
+from tests.support.checks.personal_data import HOW_TO, OWNED
 from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
 
 BATCH = 50
 """How many journeys take their steps together. The first test of a batch takes the time of all."""
@@ -21,6 +26,8 @@ pytestmark = [pytest.mark.no_retry, pytest.mark.timeout(1_800)]
 
 
 def pytest_generate_tests(metafunc):
+    if "combination" not in metafunc.fixturenames:
+        return
     if chosen := metafunc.config.getoption("journey"):
         try:
             rows = [Combination.parse(journey_id) for journey_id in chosen]
@@ -62,7 +69,8 @@ def finished():
 def journey(combination, city, finished, request):
     """The finished journey. It travels together with the next ones that this run has selected."""
     if combination not in finished:
-        selected = [item.callspec.params["combination"] for item in request.session.items if item.path == request.path]
+        tests = [item for item in request.session.items if getattr(item, "function", None) is request.function]
+        selected = [item.callspec.params["combination"] for item in tests]
         batch = selected[selected.index(combination) :][:BATCH]
         # If the whole batch breaks, its other tests fail without running it again.
         finished.update(dict.fromkeys(batch))
@@ -78,3 +86,41 @@ def test_journey(journey):
         pytest.fail("\n\n".join([*problems, f"To run it alone: --journey {journey.combination.id}"]), pytrace=False)
     if expected := list_expected(journey):
         pytest.xfail(", ".join(sorted({f"{row.check} ({row.mechanism})" for row in expected})))
+
+
+def test_personal_data_is_treated_as_declared(city):
+    """This comes last: it searches what all journeys have left, and then lets months pass."""
+    leaving = leave_traces(city, "person-api-written-approve-closed")
+    city.settle()
+    merging = leave_traces(city, "offline-counter-written-approve-merged")
+    (closed,) = leaving.filer.person.subjects
+    [(former,)] = city.ledger.query("cases", "SELECT account FROM tickets WHERE id = %s", merging.booking)
+    # Their text messages go out half a minute apart, so only the events are awaited.
+    wait_until("the queues are empty", city.ledger.is_quiet)
+    with Audit(city) as audit:
+        export = city.browser(leaving.filer.person).http.get("/account/data.json").raise_for_status().json()
+        violations = [*audit.check_columns(), *audit.check_export(closed, export)]
+
+        before_closing = audit.count([closed])
+        before_merge = audit.count([former])
+        for journey in (leaving, merging):
+            journey.combination.change.happen(journey)
+        (remaining,) = merging.filer.person.subjects
+
+        def list_violations():
+            closing_and_merge = [
+                *audit.check_closing(before_closing, closed),
+                *audit.check_merge(before_merge, remaining),
+            ]
+            return [*closing_and_merge, *audit.check_ended_accounts()]
+
+        deadline = time.monotonic() + PATIENCE_SECONDS
+        wait_until("the events are handled", lambda: time.monotonic() > deadline or not list_violations())
+        violations += [*list_violations(), *audit.check_retention()]
+
+    traced = {entry.name for entry in (*before_closing, *before_merge)}
+    untraced = {entry.name for entry in OWNED} - traced
+    violations += [f"`leave_traces` leaves nothing in {name}" for name in sorted(untraced - UNTRACED)]
+    violations += [f"{name} is traced now: remove it from `UNTRACED`" for name in sorted(UNTRACED - untraced)]
+    if violations:
+        pytest.fail("\n".join([*violations, HOW_TO]), pytrace=False)

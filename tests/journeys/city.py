@@ -131,7 +131,7 @@ class City:
             workplace = {"roles": (person.role,), "department": DEPARTMENT, "hall": HALL}
         account = Account("", person.username, person.name, **workplace)
         stated = Particulars(id_number=person.id_number)
-        call = self._call(datetime.now(UTC))
+        call = self.call(datetime.now(UTC))
         person.subjects.append(register_account(call, account, stated, PASSWORD, confirm=confirm).subject)
         person.can_sign_in = True
 
@@ -156,9 +156,9 @@ class City:
         schedule = text("UPDATE companies SET checked_at = CASE credit_code WHEN :code THEN now() ELSE :later END")
         with self._identity.transaction() as session:
             session.execute(schedule, {"code": company.code, "later": night + timedelta(days=7)})
-        company_registry_checks.check_nightly(self._call(night), _Register(company))
+        company_registry_checks.check_nightly(self.call(night), _Register(company))
 
-    def _call(self, now: datetime) -> Call:
+    def call(self, now: datetime) -> Call:
         configuration = Configuration("local", self.site.base)
         return Call(Actor("", ""), now, configuration, lambda: self._keys, self._identity, _offload)
 

@@ -86,7 +86,7 @@ def _check(journey: Journey, invariant: Invariant, deadline: float) -> None:
     wait_until("the invariant holds, or the time is over", is_settled)
 
 
-def _arrive(journey: Journey) -> None:
+def arrive(journey: Journey) -> None:
     combination = journey.combination
     city = journey.city
     service = combination.service
@@ -125,7 +125,7 @@ def _respond(journey: Journey) -> None:
 
 
 _STORY: dict[str, Callable[[Journey], None]] = {
-    "arrive": _arrive,
+    "arrive": arrive,
     "file": _file,
     "act": lambda journey: journey.combination.course.act(journey),
     "change": lambda journey: journey.combination.change.happen(journey),

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from onehall.contracts.events.accounts import (
     AccountClosed,
+    AccountErased,
     AccountEvent,
     AccountRegistered,
     AccountsJoined,
@@ -270,6 +271,7 @@ EVENTS: tuple[type[Event], ...] = (
     SignedIn,
     DetailsClaimed,
     AccountClosed,
+    AccountErased,
     SecurityChanged,
     LookReported,
     LookAnswered,
@@ -303,6 +305,7 @@ __all__ = [
     "EVENT_OF",
     "EVENT_OF_TYPE",
     "AccountClosed",
+    "AccountErased",
     "AccountEvent",
     "AccountRegistered",
     "AccountsJoined",

@@ -45,6 +45,27 @@ class AccountClosed(AccountEvent):
 
 
 @dataclass(frozen=True, slots=True)
+class AccountErased(Event):
+    """The owner has closed `account`, so services delete what they keep only for the owner's use.
+
+    Unlike `account.closed`, it is a `subject` of its own, so it reaches services that get no other events of the
+    account. It is published again once the account's last access token has expired.
+    """
+
+    type = "account.erased"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
 class AccountsJoined(Event):
     """Two accounts of one person were merged. `account` has taken over everything of `former`, which has ended.
 

@@ -16,6 +16,11 @@ _JOINT = text(
 _CASES = text(
     "UPDATE cases SET applicant = :account, idempotency_key = NULL WHERE applicant = :former RETURNING number, item"
 )
+# Nobody may decide a case in which they have acted for the applicant, whichever account they used.
+_AGENTS = text(
+    "UPDATE cases SET agents = array_to_string(array_replace(string_to_array(agents, ' '), :former, :account), ' ')"
+    " WHERE agents IS NOT NULL AND string_to_array(agents, ' ') @> ARRAY[CAST(:former AS text)]"
+)
 
 
 class MovedCases(NamedTuple):
@@ -28,4 +33,5 @@ class MovedCases(NamedTuple):
 def merge_accounts(session: Session, previous: str, account: str) -> MovedCases:
     values = {"former": previous, "account": account}
     joint = list(session.execute(_JOINT, values).scalars())
+    session.execute(_AGENTS, values)
     return MovedCases(joint, [(row.number, row.item) for row in session.execute(_CASES, values)])

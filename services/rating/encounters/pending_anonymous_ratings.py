@@ -61,6 +61,7 @@ _TAKE = text(
     "DELETE FROM waiting_ratings WHERE id = ANY (:ids) AND until <= :now AND burst IS NULL"  # noqa: S608
     f" RETURNING {_LISTED}"
 )
+_CHANGE_RATER = text("UPDATE waiting_ratings SET account = :account WHERE account = :former")
 _ADVISORY_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended('rating ' || :encounter, 0))")
 _RATED = text(
     """
@@ -140,3 +141,8 @@ def values_of(pending: PendingRating) -> dict[str, Any]:
 def _mark(tx: Transaction, encounter: str) -> str:
     secret = tx.settings.rpc_secret.get_secret_value()
     return hmac.digest(secret.encode(), f"rated anonymously: {encounter}".encode(), "sha256").hex()
+
+
+def change_rater(tx: Transaction, former: str, account: str | None) -> None:
+    """Let another account of the same person change their pending ratings, or none."""
+    tx.session.execute(_CHANGE_RATER, {"former": former, "account": account})

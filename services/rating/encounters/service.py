@@ -11,10 +11,12 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
+from onehall.contracts.events import AccountErased, ApplicantJoined
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.encounters import anonymous_author_access, burst_detection, commands, queries, venues
 from services.rating.encounters.anonymous_store import with_new_request_ids
 from services.rating.encounters.coercion_flags import Origin
+from services.rating.encounters.pending_anonymous_ratings import change_rater
 
 
 class EncounterEntrypoints(RatingBase):
@@ -64,7 +66,14 @@ class EncounterEntrypoints(RatingBase):
     # be changing, so several events in one transaction could cause a deadlock.
     @on_event("applicant.joined", at_once=True)
     def on_applicant_joined(self, session: Session, envelope: Envelope) -> None:
+        assert isinstance(envelope.data, ApplicantJoined)  # noqa: S101 - on_event selects by type
         commands.join_applicant(session, envelope)
+        change_rater(self.within(session), envelope.data.former, envelope.data.applicant)
+
+    @on_event("account.erased", at_once=True)
+    def on_account_erased(self, session: Session, envelope: Envelope) -> None:
+        assert isinstance(envelope.data, AccountErased)  # noqa: S101 - on_event selects by type
+        change_rater(self.within(session), envelope.data.account, None)
 
     @timer(interval=300)
     def forget_tries(self) -> None:

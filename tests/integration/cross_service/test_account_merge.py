@@ -11,12 +11,14 @@ from sqlalchemy import text
 from sqlalchemy.event import listen
 
 from chassis.db import job_scheduler
+from chassis.db.personal_data import MOVE
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountsJoined, ApplicantJoined
 from services.cases import account_merge, personal_data_export
 from services.cases.casework.reminders import commands as reminders
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.core.store import load_case
 from services.cases.filing import application_checks
 from services.cases.filing import submission as case_submission
 from services.cases.filing.application_payload import Application
@@ -30,6 +32,7 @@ from services.rating.encounters import commands as encounter_commands
 from services.rating.messages import submission
 from services.rating.messages.queries import list_own_messages
 from tests.support.cases.transactions import opened
+from tests.support.checks.personal_data import OWNED
 from tests.support.rating.encounters import Case
 from tests.support.rating.messages import Hall
 
@@ -78,6 +81,17 @@ def test_cases_and_drafts_move_to_the_remaining_account(cases_database, duplicat
     assert person.subject in "".join(planned), "the draft is still deleted at its time"
 
 
+def test_an_agent_stays_an_agent_of_their_cases(cases_database, duplicate, person):
+    parent = Actor(str(uuid.uuid4()), "web")
+    form = dict(CATALOGUE.get(ITEM).description["example"])
+    filing = application_checks.prepare_filing(CATALOGUE, parent, Application(ITEM, form))
+    with opened(cases_database, actor=parent) as tx:
+        number = case_submission.submit_case(tx, replace(filing, agents=f"sister {duplicate.subject}"))["number"]
+    with cases_database.transaction() as session:
+        account_merge.merge_accounts(session, joined(duplicate, person))
+        assert load_case(session, number).agents == f"sister {person.subject}"
+
+
 def test_reminders_move_to_the_remaining_account(cases_database, duplicate, person):
     days = [(datetime.now(UTC) + timedelta(days=each)).date().isoformat() for each in (20, 30)]
     with opened(cases_database, actor=duplicate) as tx:
@@ -119,23 +133,15 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, pe
     )
 
 
-def test_the_merge_updates_every_applicant_and_holder_column(cases_database, duplicate, person):
+def test_the_merge_updates_every_column_that_is_declared_to_move(cases_database, duplicate, person):
+    """This also covers the tables that no journey fills. Events from `identity` replace the copy of a company."""
+    statements = []
     with cases_database.transaction() as session:
-        columns = session.execute(
-            text(
-                """
-                SELECT table_name, column_name FROM information_schema.columns JOIN information_schema.tables
-                USING (table_schema, table_name)
-                WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND column_name IN ('applicant', 'holder')
-                """
-            )
-        )
-        stored = {tuple(each) for each in columns}
-        statements = []
         listen(session, "before_cursor_execute", lambda statement, **_: statements.append(statement), named=True)
         account_merge.merge_accounts(session, joined(duplicate, person))
-    changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", "\n".join(statements)))
-    assert changed == stored
+    moving = [entry for entry in OWNED if entry.service == "cases" and entry.declared.merge is MOVE]
+    declared = {(entry.table, entry.declared.owner.split()[0]) for entry in moving}
+    assert declared - set(re.findall(r"UPDATE (\w+) SET (\w+) ?=", "\n".join(statements))) == {("companies", "members")}
 
 
 def test_inbox_notifications_move_to_the_remaining_account(notify_database, duplicate, person):

@@ -287,6 +287,8 @@ DEFAULTS: dict[str, Any] = {
     "cases.list_earlier_files": {},
     "cases.list_declined_offers": [],
     "cases.get_own_tickets": [],
+    "cases.get_own_reminders": [],
+    "cases.list_own_evidence": {"items": [], "next": None},
     "cases.list_certificates": {"items": [], "next": None},
     "cases.get_answer_choices": {"texts": [], "departments": []},
     "rating.count_bursts": 0,

@@ -16,6 +16,7 @@ _SAVE: Final = Prepared(
     "INSERT INTO case_filers (number, content) VALUES (:number, :content)"
     " ON CONFLICT (number) DO UPDATE SET content = excluded.content",
 )
+_LIST: Final = text("SELECT number, content FROM case_filers WHERE number = ANY (CAST(:numbers AS text[]))")
 _LOCK: Final = text("SELECT content FROM case_filers WHERE number = :number FOR UPDATE")
 
 
@@ -31,6 +32,15 @@ class FilerRecord(TypedDict):
 def save(tx: Transaction, number: str, record: FilerRecord) -> None:
     content = tx.ciphers.filers.encrypt(json.dumps(record, ensure_ascii=False).encode(), number.encode())
     _SAVE.execute_with_next(tx.session, {"number": number, "content": content})
+
+
+def list_filers(tx: Transaction, numbers: list[str]) -> dict[str, Filer]:
+    """Map the numbers of cases and joint cases to who has filed them, where this is recorded and readable."""
+    filers = {}
+    for number, content in tx.session.execute(_LIST, {"numbers": numbers}):
+        if record := decrypt(tx, number, content):
+            filers[number] = record["filer"]
+    return filers
 
 
 def lock(tx: Transaction, number: str) -> FilerRecord | None:

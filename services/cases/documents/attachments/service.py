@@ -2,8 +2,16 @@
 
 from __future__ import annotations
 
+from chassis.runtime.timer import timer
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
-from services.cases.documents.attachments import begin_upload, blank_forms, move_file, result_file, reusable_files
+from services.cases.documents.attachments import (
+    begin_upload,
+    blank_forms,
+    move_file,
+    result_file,
+    reusable_files,
+    unsent_files,
+)
 from services.cases.documents.attachments import commands as attachment_commands
 from services.cases.documents.attachments import queries as attachment_queries
 
@@ -27,3 +35,8 @@ class AttachmentEntrypoints(CasesBase):
     begin_blank_form = rpc_in_transaction(blank_forms.begin_blank_form)
     attach_blank_form = rpc_in_transaction(blank_forms.attach_blank_form)
     remove_blank_form = rpc_in_transaction(blank_forms.remove_blank_form)
+
+    @timer(interval=600, ends_things=True)
+    def sweep_unsent_files(self) -> bool:
+        with self.transaction() as tx:
+            return unsent_files.sweep(tx.session, tx.now)

@@ -74,6 +74,11 @@ _LIST_OF_CASE = Prepared(
     f"SELECT {_columns_in(':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
     " AND status <> 'abandoned' ORDER BY created_at, id",
 )
+_LIST_OF_MANY = text(
+    f"SELECT {_columns_in('number')} FROM attachments"  # noqa: S608
+    " WHERE (number = ANY (CAST(:numbers AS text[])) OR draft = ANY (CAST(:drafts AS uuid[])))"
+    " AND status <> 'abandoned' ORDER BY created_at, id"
+)
 _LIST_OF_JOINT = text(
     f"SELECT {_COLUMNS} FROM attachments"  # noqa: S608
     " WHERE (joint = :joint OR number IN (SELECT number FROM joint_parts WHERE joint = :joint))"
@@ -268,6 +273,16 @@ def list_of_draft(session: Session, cipher: DataCipher, draft: str, member: str 
 
 def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[Attachment]:
     return [_from_row(row, cipher) for row in _LIST_OF_CASE.execute(session, {"number": number})]
+
+
+def list_of_many(
+    session: Session, cipher: DataCipher, *, numbers: Sequence[str] = (), drafts: Sequence[str] = ()
+) -> dict[str, list[Attachment]]:
+    """Map these cases and drafts to their files. A file of a joint case comes once, with the part that stores it."""
+    files: dict[str, list[Attachment]] = {key: [] for key in (*numbers, *drafts)}
+    for row in session.execute(_LIST_OF_MANY, {"numbers": list(numbers), "drafts": list(drafts)}):
+        files[row.number or row.draft].append(_from_row(row, cipher))
+    return files
 
 
 def list_filed(

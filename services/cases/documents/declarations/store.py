@@ -23,6 +23,10 @@ _OF_CASE = Prepared(
     "declarations_of_case",
     f"SELECT {_READ} FROM declarations WHERE number = :number ORDER BY declared_at, document",  # noqa: S608
 )
+_OF_CASES = text(
+    f"SELECT number, {_READ} FROM declarations"  # noqa: S608
+    " WHERE number = ANY (CAST(:numbers AS text[])) ORDER BY declared_at, document, number"
+)
 _COLUMNS = "document, words, declared_at, declared_by, role, channel, hall"
 _VALUES = ":document, :words, :now, :hand, :role, :channel, :hall"
 _ADD = text(f"INSERT INTO declarations (number, {_COLUMNS}) VALUES (:number, {_VALUES})")  # noqa: S608
@@ -85,6 +89,13 @@ _CONDITIONS: Final = {
 def list_of_case(session: Session, number: str) -> list[Declaration]:
     """List the declarations of a case in the order in which they were made."""
     return [Declaration(*row) for row in _OF_CASE.execute(session, {"number": number})]
+
+
+def list_of_cases(session: Session, numbers: Collection[str]) -> dict[str, list[Declaration]]:
+    found: dict[str, list[Declaration]] = {number: [] for number in numbers}
+    for number, *columns in session.execute(_OF_CASES, {"numbers": list(numbers)}):
+        found[number].append(Declaration(*columns))
+    return found
 
 
 def list_of_joint(session: Session, joint: str) -> dict[str | None, list[Declaration]]:

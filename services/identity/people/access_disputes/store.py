@@ -86,3 +86,8 @@ def count_open(session: Session, now: datetime) -> tuple[int, int]:
     late = func.count().filter(reports.c.due_at < now)
     row = session.execute(select(func.count(), late).where(reports.c.answered_at.is_(None))).one()
     return int(row[0]), int(row[1])
+
+
+def move(session: Session, source: str, account: str) -> None:
+    """Give the reports to the person's other account, which also shows the entries that they are about."""
+    session.execute(update(reports).where(reports.c.account == source).values(account=account))

@@ -2,23 +2,45 @@
 
 from __future__ import annotations
 
+import uuid
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db import feature_gates
 from chassis.messaging import outbox
+from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted, SignInRefused
-from onehall.contracts.events import AccountClosed
+from onehall.contracts.events import AccountClosed, AccountErased
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
+from services.identity.core.clients.domain import ACCESS_TOKEN_SECONDS
+from services.identity.core.identifiers import invited
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import members
 from services.identity.people.persons.account_erasure import erase
 from services.identity.people.persons.assurance_levels import require_person
 
+LONGEST_TOKEN: Final = timedelta(seconds=ACCESS_TOKEN_SECONDS[1])
+_BATCH_SIZE: Final = 200
+_MARK_ERASED: Final = text(
+    """
+    UPDATE accounts SET erased_at = :now WHERE subject IN (
+        SELECT subject FROM accounts WHERE closed_at < :before AND erased_at IS NULL AND joined_to IS NULL
+        LIMIT :batch FOR NO KEY UPDATE SKIP LOCKED
+    )
+    RETURNING subject
+    """
+)
 
-def close_account(call: Call, password: str, session: str | None = None) -> None:
+
+def close_account(call: Call, password: str, session: str | None = None) -> bool:
     """Close the caller's account permanently. Their cases keep the account's permanent id, which says nothing about the
-    person.
+    person. Return whether `account.erased` is published now, and need not wait for the end of an upgrade.
 
     Somebody who signs in with an external login may have no password. They must have just signed in with the browser
     session `session`. Raise `SignInRefused` for a wrong password, or an error of `require_fresh_owner`. Raise
@@ -40,6 +62,33 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
         elif not identity_store.has_password_hash(tx.session, account.subject, password_hash or ""):
             raise SignInRefused
         _close(tx)
+        if not _can_publish(tx):
+            return False
+        _publish_erasure(tx, tx.actor.subject)
+        return True
+
+
+def finish_erasures(tx: Transaction) -> bool:
+    """Publish `account.erased` for closed accounts whose last access token has expired. Return whether more may wait.
+
+    Until then, a client can still save a draft. This also covers the accounts that releases up to 0.5 have closed.
+    """
+    if not _can_publish(tx):
+        return False
+    values = {"now": tx.now, "before": tx.now - LONGEST_TOKEN, "batch": _BATCH_SIZE}
+    subjects = tx.session.execute(_MARK_ERASED, values).scalars().all()
+    for subject in subjects:
+        _publish_erasure(tx, subject)
+    return len(subjects) == _BATCH_SIZE
+
+
+def _can_publish(tx: Transaction) -> bool:
+    # Version skew with 0.5: its services cannot read the event.
+    return feature_gates.is_finished(tx.session, "0.6.0")
+
+
+def _publish_erasure(tx: Transaction, subject: str) -> None:
+    outbox.add(tx.session, AccountErased(str(uuid.uuid4()), subject), sequence=1, actor=SYSTEM)
 
 
 def _close(tx: Transaction) -> None:
@@ -49,5 +98,6 @@ def _close(tx: Transaction) -> None:
     # ended
     sessions.end_sessions(tx, subject, reason=Reason.CLOSED)
     members.leave_all(tx, subject)
+    invited.forget_own(session, subject)
     outbox.add(session, AccountClosed(subject), sequence=sequence, actor=tx.actor)
     erase(tx, subject)

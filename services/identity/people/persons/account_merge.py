@@ -38,6 +38,7 @@ from services.identity.delegation.companies import members
 from services.identity.delegation.mandates import store as mandates
 from services.identity.delegation.postal_addresses import store as postal
 from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
+from services.identity.people.access_disputes import store as access_disputes
 from services.identity.people.account_recovery import waiting_period
 from services.identity.people.persons.account_erasure import erase
 
@@ -81,6 +82,7 @@ def merge(tx: Transaction, source: str, account: Account) -> None:
     # also move permissions to act for others, so that a guardian stays a guardian
     mandates.move(session, source, subject)
     members.move_all(tx, source, subject)
+    access_disputes.move(session, source, subject)
     if upstreams.move_links(session, source, subject):
         _take_login(tx, source, subject, has_document=bool(documents))
     erase(tx, source)

@@ -18,10 +18,8 @@ from services.identity.authentication.upstreams.tables import upstream_links
 from services.identity.core import tables
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
-from services.identity.core.audit_log.tables import reports
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import ID_NUMBER
-from services.identity.core.identifiers.tables import assurance_changes, identifiers
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.tables import company_members
@@ -29,7 +27,6 @@ from services.identity.delegation.mandate_requests.tables import mandate_request
 from services.identity.delegation.mandates.tables import mandates
 from services.identity.delegation.postal_addresses import store as postal
 from services.identity.delegation.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
-from services.identity.delegation.postal_addresses.tables import postal_addresses
 from services.identity.people.account_recovery.tables import recoveries
 from services.identity.people.persons.assurance_levels import require_person
 from services.identity.people.persons.tables import registry_checks
@@ -72,16 +69,6 @@ _FACTORS: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
 }
 """The tables with a person's second factors, in the same form as `_TABLES`. They are the part `second_factors` of the
 export."""
-
-EXPORTED_TABLES: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.values(), *_FACTORS.values())) | {
-    tables.accounts.name,
-    identifiers.name,
-    assurance_changes.name,
-    postal_addresses.name,
-    # these rows are added to the export by `access_disputes.queries.list_own`
-    reports.name,
-}
-"""The names of all tables whose rows people get in their data export."""
 
 
 def get_id_number(tx: Transaction) -> str | None:

@@ -109,11 +109,16 @@ class PersonEntrypoints(IdentityBase):
             return data | {"look_reports": list_own(tx, tx.actor.subject)}
 
     @rpc
-    def close_account(self, password: str, session: str | None = None) -> None:
+    def close_account(self, password: str, session: str | None = None) -> bool:
         call = self._call()
         with call.transaction() as tx:
             limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
-        account_closure.close_account(call, password, session)
+        return account_closure.close_account(call, password, session)
+
+    @timer(interval=600, ends_things=True)
+    def finish_erasures(self) -> bool:
+        with self._transaction() as tx:
+            return account_closure.finish_erasures(tx)
 
     get_security = rpc_in_transaction(security_overview.get_security)
     change_password = rpc_with_call(password_change.change_password)

@@ -8,6 +8,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, InvalidInput, NotPermitted
+from services.cases import personal_data_export
 from services.cases.core.handling import assignable_officers
 from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists import bulk_assignment, next_case
@@ -63,6 +64,17 @@ def test_a_finished_record_is_final_internal_and_encrypted(office):
     with office.database.transaction() as session:
         stored = [session.execute(text(f"TABLE {each}")).all() for each in ("outbox", "case_history", "step_records")]
     assert "defects" not in str([bytes(v) if isinstance(v, memoryview) else v for t in stored for r in t for v in r])
+
+
+def test_the_data_export_has_the_applicants_steps_and_not_those_of_staff(office):
+    office.go_to("pay")
+    receipt = office.upload(office.actor, "pay").json()["id"]
+    # An officer who applies to their own department is only an applicant there.
+    for actor in (office.actor, replace(office.dan, subject=office.actor.subject)):
+        [case] = office.do(personal_data_export.list_own_cases, actor, None, None)["items"]
+        assert [(step["step"], step["files"][0]["id"]) for step in case["steps"]] == [("pay", receipt)]
+        assert office.photo not in str(case)
+        assert FAILED["defects"] not in str(case)
 
 
 def test_a_period_runs_in_whole_days_whatever_else_happens(office):

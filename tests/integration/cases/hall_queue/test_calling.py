@@ -13,7 +13,7 @@ from chassis.domain.calendars import published
 from chassis.domain.working_days import LOCAL
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
-from services.cases import account_merge, personal_data_export
+from services.cases import account_erasure, account_merge, personal_data_export
 from services.cases.city import directory
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.filing.drafts.commands import begin_draft
@@ -156,7 +156,7 @@ def test_merged_accounts_keep_the_earlier_booking_and_a_closed_one_keeps_none(do
     book(do, starts_at=tuesday, day=tuesday.date())
     do(lambda tx: account_merge._merge(tx.session, "former", "holder"))
     assert [each["state"] for each in do(personal_data_export.get_own_tickets, actor=HOLDER)] == ["booked", "cancelled"]
-    do(personal_data_export.discard_own_drafts, actor=HOLDER)
+    do(account_erasure.discard_own_drafts, actor=HOLDER)
     assert {(each.state, each.account) for each in do(lambda tx: store.find(tx.session))} == {("cancelled", None)}
 
 

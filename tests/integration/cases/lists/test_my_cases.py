@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import NotFound, NotPermitted
-from services.cases import personal_data_export
+from services.cases import account_erasure
 from services.cases.casework import case_actions
 from services.cases.catalogue.home_page import TTL_SECONDS, Popular
 from services.cases.filing import application_checks, submission
@@ -217,7 +217,7 @@ def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
 def test_closing_an_account_deletes_its_declined_offers(person):
     with opened(person.database, actor=person.actor) as tx:
         offers.set_offer(tx, "elderly-card", is_wanted=False)
-        personal_data_export.discard_own_drafts(tx)
+        account_erasure.discard_own_drafts(tx)
         assert offers.list_declined_offers(tx) == []
 
 

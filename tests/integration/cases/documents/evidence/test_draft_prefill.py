@@ -9,7 +9,7 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from services.cases import personal_data_export
+from services.cases import account_erasure
 from services.cases.documents.evidence import queries
 from services.cases.documents.registries.adapter import Answer, Result
 from services.cases.documents.registries.answer_delivery import deliver
@@ -192,7 +192,7 @@ def test_what_came_goes_with_the_draft_and_the_consent_stays_as_a_record(family,
             drafts.check_expiry(tx, Due("k", family.hall.now, named))
     else:
         with family.within() as tx:
-            personal_data_export.discard_own_drafts(tx)
+            account_erasure.discard_own_drafts(tx)
     assert stored_evidence(family) == [("ended", False, None)]
     assert consents_of(family) == ["draft-ended"]
     with pytest.raises(NotFound):

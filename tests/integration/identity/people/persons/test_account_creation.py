@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+import uuid
 from dataclasses import replace
 
 import pytest
@@ -24,21 +25,25 @@ from services.identity.authentication.otp.domain import RESEND_AFTER
 from services.identity.authentication.otp.queries import get_codes
 from services.identity.authentication.sessions.queries import get_session
 from services.identity.core import store as identity_store
-from services.identity.core import tables
+from services.identity.core.audit_log.domain import DataAccess, Entry
 from services.identity.core.audit_log.queries import list_entries
+from services.identity.core.audit_log.store import append
 from services.identity.core.identifiers import lookup, store
 from services.identity.core.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Particulars
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
+from services.identity.people.access_disputes import store as reports
+from services.identity.people.access_disputes.domain import PURPOSE
+from services.identity.people.access_disputes.queries import list_own
 from services.identity.people.persons import (
     account_closure,
-    account_erasure,
     assurance_levels,
     contact_in_use_notices,
     contacts,
     personal_data_export,
     registration,
 )
+from services.identity.people.persons.account_merge import merge
 from services.identity.people.persons.registration import LIFETIME
 from services.identity.people.persons.registry_client import Outcome
 from services.identity.people.persons.tables import registrations
@@ -714,33 +719,52 @@ def test_staff_do_not_close_their_accounts(driver):
         account_closure.close_account(driver.as_call(actor_of(clerk)), PASSWORD)
 
 
-def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpose():
-    referring = {
-        table.name
-        for table in tables.metadata.sorted_tables
-        for column in table.columns
-        if any(key.column is tables.accounts.c.subject for key in column.foreign_keys)
+def count_erasures(driver, account):
+    found = text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'account.erased.%' AND strpos(body, :account) > 0")
+    with driver.database.transaction() as session:
+        while account_closure.finish_erasures(driver.tx(session)):
+            pass
+        return session.execute(found, {"account": account.subject}).scalar_one()
+
+
+def test_an_erasure_is_published_at_once_and_again_after_the_last_token(driver):
+    account = driver.register()
+    assert account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
+    assert count_erasures(driver, account) == 1
+    driver.after(minutes=61)
+    assert [count_erasures(driver, account) for _ in range(2)] == [2, 2]
+
+
+def test_an_account_that_is_closed_during_an_upgrade_is_erased_afterwards(driver, monkeypatch):
+    account = driver.register()
+    with monkeypatch.context() as upgrading:
+        upgrading.setattr(account_closure.feature_gates, "is_finished", lambda *_: False)
+        assert not account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
+        driver.after(days=2)
+        assert count_erasures(driver, account) == 0
+    assert count_erasures(driver, account) == 1
+
+
+def test_a_merge_keeps_the_reports_about_data_accesses(driver):
+    former = driver.register()
+    account = driver.register()
+    entry = Entry(
+        str(uuid.uuid4()),
+        driver.now,
+        DataAccess(former.subject, "o", "web", "officer", None, "web", "case", None, "handling"),
+    )
+    report = {
+        "id": str(uuid.uuid4()),
+        "entry": entry.id,
+        "account": former.subject,
+        "reported_at": driver.now,
+        "due_at": driver.now,
     }
-    assert {"identifiers", "browser_sessions", "web_sessions", "token_families", "consents"} <= referring
-    # the person does not get data that is valid for a short time only, or that would help somebody to guess
-    assert referring - personal_data_export.EXPORTED_TABLES == {
-        "authorization_codes",
-        "claim_notices",
-        "client_sessions",
-        "companies",  # refers to the account of a company, not of a person
-        "device_authorizations",
-        "logout_notices",
-        "pending_sign_ins",
-        "presences",
-        "recovery_attempts",
-        "recovery_codes",
-        "security_notice_addresses",
-        "unsent_forms",
-        "visits",
-        "web_sessions",
-    }
-    assert {table.name for table in account_erasure.RETAINED_TABLES} == {
-        "accounts",
-        "assurance_changes",
-        "logout_notices",
-    }
+    reason = driver.keys.cipher(PURPOSE).encrypt(b"why", report["id"].encode())
+    with driver.database.transaction() as session:
+        append(session, [entry])
+        reports.add(session, report | {"reason": reason})
+        tx = driver.tx(session, actor_of(account))
+        merge(tx, former.subject, account)
+        assert [row["reason"] for row in list_own(tx, account.subject)] == ["why"]
+        session.rollback()

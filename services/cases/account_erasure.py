@@ -1,0 +1,31 @@
+"""Deletes what `cases` keeps only for the use of somebody who has closed their account. Their cases stay."""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from onehall.contracts.errors import NotPermitted
+from services.cases.casework.reminders import store as reminders
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import unsent_files
+from services.cases.documents.evidence.draft_cleanup import end_of_drafts
+from services.cases.filing.drafts import store as drafts
+from services.cases.hall_queue import retention as tickets
+from services.cases.lists.my_cases import store as my_cases
+from services.cases.rules.workflow import roles
+
+
+def erase_account(session: Session, account: str) -> None:
+    """This is idempotent. It locks in the order of all other transactions: tickets, drafts, cases, files."""
+    reminders.cancel_all(session, account)
+    tickets.forget_account(session, account)
+    end_of_drafts(session, account)
+    drafts.delete_all(session, account)
+    unsent_files.discard_all(session, account)
+    my_cases.forget(session, account)
+
+
+# Version skew with 0.5: gateways call this until the upgrade is finished, because `account.erased` waits for that.
+def discard_own_drafts(tx: Transaction) -> None:
+    if not tx.actor.subject or roles.is_api_client(tx.actor) or tx.actor.act is not None:
+        raise NotPermitted("discard_own_drafts")
+    erase_account(tx.session, tx.actor.subject)
