@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple, TypedDict
 
 from sqlalchemy import text
 
 from onehall.contracts import typed
-from onehall.contracts.actors import is_company
+from onehall.contracts.actors import Actor, is_company
 from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -35,6 +36,21 @@ _LOAD: Final = text(
     FROM cases LEFT JOIN case_addresses USING (number) WHERE number = ANY (CAST(:numbers AS text[]))
     """
 )
+_FILERS: Final = text(
+    """
+    SELECT cases.number, filer.number AS filing, filer.content, companies.members
+    FROM cases JOIN companies ON companies.account = cases.applicant
+    JOIN case_filers AS filer ON filer.number = coalesce(cases.joint, cases.number)
+    WHERE cases.number = ANY (CAST(:numbers AS text[]))
+    """
+)
+
+
+class CounterContact(TypedDict):
+    """The phone number that a company's member gave at a counter. It is a part of the filing's encrypted record."""
+
+    member: str
+    phone: str
 
 
 class ContactDetails(NamedTuple):
@@ -49,6 +65,13 @@ class ContactDetails(NamedTuple):
         return typed.phone(self.phone) or ""
 
 
+def find_counter_contact(actor: Actor, item: ServiceItem, answers: Mapping[str, Any]) -> CounterContact | None:
+    if actor.visitor is None:
+        return None
+    phone = of_answers(CASE, item.description["form"], answers).facts.get(PHONE)
+    return CounterContact(member=actor.visitor, phone=str(phone or ""))
+
+
 def save(tx: Transaction, contact_details: Mapping[str, ContactDetails]) -> None:
     """Save the contact details of these cases, by case number. Empty ones change nothing."""
     contents = {
@@ -61,18 +84,33 @@ def save(tx: Transaction, contact_details: Mapping[str, ContactDetails]) -> None
 
 
 def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
-    """Return the contact details of these cases, with one statement. The saved ones take precedence over those of the
+    """Return the contact details of these cases. The saved ones take precedence over those of the
     form, until the applicant has sent the form again. A company's form does not count: it may have the phone and
-    the home of an employee who has left."""
+    the home of an employee who has left. Only the number that a present member gave at a counter does."""
     schemas = {case.number: tx.item(case.item, case.item_version).description["form"] for case in cases}
     of_companies = {case.number for case in cases if is_company(case.applicant)}
+    counter_phones = _load_counter_phones(tx, sorted(of_companies))
     found = {}
     for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():
         plain = tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()) if content else None
         saved = ContactDetails(**json.loads(plain)) if plain else ContactDetails()
-        facts = {} if number in of_companies else of_answers(CASE, schemas[number], form).facts
+        facts: Mapping[str, Any] = {PHONE: counter_phones.get(number)}
+        if number not in of_companies:
+            facts = of_answers(CASE, schemas[number], form).facts
         from_form = ContactDetails(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
         first, second = (from_form, saved) if is_corrected else (saved, from_form)
         postal = " ".join((first.postal or second.postal).split())
         found[number] = ContactDetails(first.phone or second.phone, postal if len(postal) <= MAX_POSTAL else "")
     return found
+
+
+def _load_counter_phones(tx: Transaction, numbers: list[str]) -> dict[str, str]:
+    if not numbers:
+        return {}
+    phones = {}
+    for row in tx.session.execute(_FILERS, {"numbers": numbers}):
+        record = json.loads(tx.ciphers.filers.decrypt_or_none(bytes(row.content), row.filing.encode()) or "{}")
+        contact: CounterContact | None = record.get("counter_contact")
+        if contact and contact["member"] in row.members:
+            phones[row.number] = contact["phone"]
+    return phones

@@ -8,6 +8,7 @@ from typing import Any
 from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.identity_verification import Person, Status
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.contact_details import find_counter_contact
 from services.cases.core.parties import company_copies
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
@@ -22,8 +23,12 @@ def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
     require_verified(tx, item.code, tx.account)
     company_copies.save_applicant(tx)
     filer = describe_filer(tx.actor, tx.account, tx.now)
-    if filer["route"] is not None:
-        store.save(tx, number, {"filer": filer, "subject": tx.actor.hand, "matches": _matches(tx, item, answers)})
+    if filer["route"] is None:
+        return
+    record = store.FilerRecord(filer=filer, subject=tx.actor.hand, matches=_matches(tx, item, answers))
+    if contact := find_counter_contact(tx.actor, item, answers):
+        record["counter_contact"] = contact
+    store.save(tx, number, record)
 
 
 def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
@@ -33,6 +38,12 @@ def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
     record = store.lock(tx, number) if current["route"] else None
     if record is None:
         return
+    contact = find_counter_contact(tx.actor, item, answers)
+    earlier = record.get("counter_contact")
+    # another member may have left the first one's number in the form
+    if contact and earlier and contact["member"] == earlier["member"]:
+        record["counter_contact"] = contact
+        store.save(tx, number, record)
     filer = record["filer"]
     is_same_agent = current["route"] == "agent" and record["subject"] == tx.actor.hand
     if filer["company"] is not None and not is_same_agent:

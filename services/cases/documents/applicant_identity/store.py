@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
-from typing import Final, TypedDict
+from typing import Final, NotRequired, TypedDict
 
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
 from onehall.contracts.identity_verification import Filer
+from services.cases.core.contact_details import CounterContact
 from services.cases.core.transaction import Transaction
 
 _SAVE: Final = Prepared(
@@ -27,6 +28,7 @@ class FilerRecord(TypedDict):
     filer: Filer
     subject: str
     matches: list[list[str]]
+    counter_contact: NotRequired[CounterContact]
 
 
 def save(tx: Transaction, number: str, record: FilerRecord) -> None:

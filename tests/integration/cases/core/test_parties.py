@@ -16,6 +16,7 @@ from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.events import CompanyChanged
 from services.cases.casework import case_file
 from services.cases.casework.one_step_decision import act_or_decide
+from services.cases.casework.progress.queries import list_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.handling import notes
@@ -258,3 +259,23 @@ def test_the_end_of_the_upgrade_finds_the_codes_of_open_cases(hall, monkeypatch)
     while job_scheduler.run_due(hall.database, "cases", feature_gates.FINISHED, backfill, clock.now()):
         pass
     assert (hall.find(hall.member.subject), hall.notices()) == ([second, first], [])
+
+
+def test_a_companys_phone_is_that_of_the_member_at_the_counter_until_they_leave(hall):
+    sender = Actor("notify", "notify", scopes=("contacts",))
+    clerk = replace(hall.member, client="hall", channel="hall", act="clerk", visitor="member", acr=3)
+    hall.announce(members="member")
+    account = hall.account() | {"verification": None}
+    numbers = [hall.file(actor, "silent", account, telephone="13900001234") for actor in (clerk, hall.member)]
+
+    def phones():
+        standing = hall.do(sender, list_standing, numbers)
+        return [standing[number]["phone"] for number in numbers]
+
+    assert phones() == ["+8613900001234", ""]
+    corrected = hall.form("silent", telephone="13900005678")
+    hall.do(OFFICER, act_or_decide, numbers[0], "request_correction", note="the phone")
+    hall.do(clerk, act_or_decide, numbers[0], "correct", form=corrected, account=account)
+    assert phones() == ["+8613900005678", ""]
+    hall.announce(2, members="successor")
+    assert phones() == ["", ""]
