@@ -72,7 +72,7 @@ def test_correction_sms_has_the_deadline_but_no_case_details(post: SmsHarness, p
 
 def test_other_sms_notifications_ask_to_sign_in(post: SmsHarness) -> None:
     [sms_text] = post.notify("+8613800000001", "case.approved", CaseState("closed"))
-    assert sms_text == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
+    assert sms_text == "【一网通办】您辦理的事項有新的進展，請登入本站查看，或帶身份證到大廳窗口查詢。"
 
 
 def test_account_notification_is_not_sent_with_the_case_sms_template(post: SmsHarness) -> None:
