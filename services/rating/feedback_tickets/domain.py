@@ -140,7 +140,9 @@ def parties_of(actor: Actor, ticket: Ticket, joint_item: str | None = None) -> f
     related = relation(actor, Target(ticket.asker or "", ticket.item or "", joint_item=joint_item))
     if related is Relation.APPLICANT:
         return frozenset({ASKER})
-    if related is not Relation.NONE:
+    # refusing an anonymous ticket would show the officer that its author is somebody whom they represent
+    has_conflict = related is Relation.CONFLICT and not ticket.is_anonymous
+    if has_conflict or related is Relation.OUT_OF_SCOPE:
         return frozenset()
     found = set()
     if actor.has_role("officer"):

@@ -49,7 +49,8 @@ def list_work(
     if shown is not None and shown not in FILTERS:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(FILTERS))])
     size, after = require_limit(limit), _parse_cursor_key(decode(cursor, _is_cursor_key))
-    work = store.Work(kind, department, area_of(tx.actor), tx.actor.subject if shown == MINE else None)
+    handler = tx.actor.subject if shown == MINE else None
+    work = store.Work(kind, department, area_of(tx.actor), handler, tx.actor.represents)
     if shown != TO_REVIEW:
         found = store.list_open(tx.session, work, after, size + 1)
     else:
@@ -61,7 +62,8 @@ def count_work(tx: Transaction) -> dict[str, int]:
     """Return how much open work the officer is competent for, at most `MAX_COUNTED` of each kind: citizens' messages,
     and rectifications after bad ratings."""
     department = _require_department(tx.actor)
-    return store.count_open(tx.session, (MESSAGE, RECTIFICATION), department, area_of(tx.actor), MAX_COUNTED)
+    kinds = (MESSAGE, RECTIFICATION)
+    return store.count_open(tx.session, kinds, department, area_of(tx.actor), tx.actor.represents, MAX_COUNTED)
 
 
 def _require_department(actor: Actor) -> str:

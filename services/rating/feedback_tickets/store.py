@@ -40,19 +40,25 @@ class Work:
     """The filters for a list of open work: citizens' messages, or rectifications after bad ratings.
 
     These are the department, the area (`chassis.domain.region_filter`), and the officer to whom the work is assigned
-    (`handler`), if only theirs is requested.
+    (`handler`), if only theirs is requested. `represents` are the accounts with which the reader has a conflict of
+    interest.
     """
 
     kind: str
     department: str
     area: str | None = None
     handler: str | None = None
+    represents: tuple[str, ...] = ()
+
+
+# as in `domain.parties_of`, an anonymous ticket causes no conflict
+_HAS_NO_CONFLICT: Final = "(is_anonymous OR asker IS NULL OR asker <> ALL (CAST(:represents AS text[])))"
 
 
 def _open_of(whose: str) -> str:
     return f"""
         SELECT {_LISTED} FROM matters
-        WHERE kind = :kind AND {whose} = :department AND closed_at IS NULL AND {in_area()}
+        WHERE kind = :kind AND {whose} = :department AND closed_at IS NULL AND {in_area()} AND {_HAS_NO_CONFLICT}
             AND (CAST(:handler AS text) IS NULL OR handler = :handler)
             AND (coalesce(due_on, 'infinity'), id) > (CAST(:due_on AS date), :after)
         ORDER BY coalesce(due_on, 'infinity'), id LIMIT :limit
@@ -65,7 +71,7 @@ _COUNT_OPEN = text(
     SELECT kind, (
         SELECT count(*) FROM (
             SELECT FROM matters WHERE matters.kind = kinds.kind AND department = :department AND closed_at IS NULL
-                AND {in_area()} LIMIT :most
+                AND {in_area()} AND {_HAS_NO_CONFLICT} LIMIT :most
         ) AS found
     ) AS count FROM unnest(CAST(:kinds AS text[])) AS kinds (kind)
     """  # noqa: S608 - the condition is our own
@@ -114,11 +120,12 @@ def list_open(session: Session, work: Work, after: tuple[date, str], limit: int)
 
 
 def count_open(
-    session: Session, kinds: Sequence[str], department: str, area: str | None, max_count: int
+    session: Session, kinds: Sequence[str], department: str, area: str | None, represents: Sequence[str], max_count: int
 ) -> dict[str, int]:
     """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
     Counting stops at `max_count`."""
     values = {"kinds": list(kinds), "department": department, "area": area, "most": max_count}
+    values["represents"] = list(represents)
     return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
 
 
@@ -145,5 +152,5 @@ def _page(session: Session, statement: Any, work: Work, after: tuple[date, str],
     due_on, last = after
     # infinity sorts after every date, and psycopg2 has no value for it
     position = {"due_on": "infinity" if due_on == NEVER else due_on.isoformat(), "after": last}
-    values = asdict(work) | position | {"limit": limit}
+    values = asdict(work) | position | {"limit": limit, "represents": list(work.represents)}
     return [Ticket(*row) for row in session.execute(statement, values)]
