@@ -66,5 +66,6 @@ def test_an_employee_gets_the_companys_food_licence(browser, base, people):  # n
 
         # as from a link in a message
         owner.goto(f"/cases/{number}")
-        follow(owner.get_by_role("button", name=NAME))
+        expect(owner.locator("main")).to_contain_text(NAME)
+        press(owner, "companies.switch-and-open")
         expect(owner.locator("main")).to_contain_text(number)
