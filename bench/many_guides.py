@@ -36,6 +36,7 @@ from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.cases.catalogue import store
 from services.cases.catalogue.source import publishing
+from services.cases.item_editing.linking import commands as linking
 from tests.support.servers.processes import wait_until
 
 ROUNDS, REQUESTS = 10, 25
@@ -82,6 +83,8 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
     codes = [row.code for row in rows if row.has_documents]
     name = f"opening {len(codes):,} of {len(rows):,} guides"
     yield from _beside_filings(name, partial(_open, database, codes), demo, city, database)
+    confirm = partial(linking.confirm_all_sure, database, "bench")
+    yield from _beside_filings("confirming all sure links", confirm, demo, city, database)
 
     yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
     yield Result("memory of cases, more than the demo's", f"{_memory(city) - _memory(demo):.0f} MB", "80 MB")

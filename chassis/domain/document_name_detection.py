@@ -48,6 +48,12 @@ def material_name(written: object) -> str:
     return str(name or "")
 
 
+def is_linkable(written: Mapping[str, Any]) -> bool:
+    """Return whether a source leaves open what this document is, so that its name decides."""
+    is_open = written.keys().isdisjoint(("proofs", "holder", "keys", "is_own_id", "for_each"))
+    return is_open and written.get("source", "applicant") == "applicant"
+
+
 def names_applicant(name: str) -> bool:
     """本人 is not enough: in a case about a death it often means the dead person."""
     return re.search("(?<!被)申[请领办](?:人|单位|企业)", name) is not None

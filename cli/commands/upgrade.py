@@ -8,6 +8,7 @@ import click
 
 from chassis.db import feature_gates, job_scheduler
 from chassis.util import clock
+from cli.commands.catalogue import document_links
 from cli.common import process_status
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
@@ -43,6 +44,9 @@ def finish(yes: bool) -> None:
             job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
             note_change(session, "upgrade", service, f"to {VERSION} finished")
     click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
+    # release 0.5 has waived a plain ID card also in cases about a death, a marriage or a child
+    if "cases" in services:
+        document_links.publish_links()
 
 
 def _require_only_this_release() -> None:

@@ -13,6 +13,7 @@ from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source import publishing, templates
+from services.cases.item_editing.linking import commands as linking
 
 LIST: Final = Path(__file__).with_suffix(".csv")
 _ENGLISH: Final = LIST.with_suffix(".en.yaml")
@@ -35,6 +36,8 @@ def seed_guides(database: Database) -> None:
         is_upgraded = feature_gates.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
+    if is_upgraded:
+        linking.confirm_all_sure(database, "demo")
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, codes, online=True))
     if is_upgraded:

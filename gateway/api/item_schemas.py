@@ -60,6 +60,9 @@ class ItemDocument(BaseModel):
     is_own_id: bool | None = Field(
         default=None, description="whether it is the applicant's own ID card, which an account of level 3 need not send"
     )
+    holder: Literal["applicant", "agent", "representative", "spouse", "other"] | None = Field(
+        default=None, description="whose document it is. A company need not send the applicant's `company-licence`"
+    )
     is_printed: bool | None = Field(default=None, description="whether the certificate shows this picture")
     accept: list[str] | None = Field(
         default=None, description="the accepted types of file. Without it: pdf, jpeg and png"

@@ -70,6 +70,7 @@ from gateway.pages.counter import companies as counter_companies
 from gateway.pages.counter import message_to_department as counter_message_form
 from gateway.pages.department import (
     case_systems,
+    document_links,
     item_opening,
     letters,
     monthly_findings,
@@ -300,6 +301,7 @@ for page_router in CITY:
     _add(page_router)
 _add(item_preview.router)
 _add(item_opening.router)
+_add(document_links.router)
 _add(item_review.router)
 _add(item_versions.router)
 _add(new_item.router)

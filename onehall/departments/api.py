@@ -130,6 +130,8 @@ class ItemDocument(TypedDict):
     """a filled-in example of the form"""
     is_own_id: NotRequired[bool | None]
     """whether it is the applicant's own ID card, which an account of level 3 need not send"""
+    holder: NotRequired[Literal["applicant", "agent", "representative", "spouse", "other"] | None]
+    """whose document it is. A company need not send the applicant's `company-licence`"""
     is_printed: NotRequired[bool | None]
     """whether the certificate shows this picture"""
     accept: NotRequired[list[str] | None]
@@ -1118,7 +1120,7 @@ class Documents(TypedDict):
     seen: list[str]
     """documents whose originals staff have seen, so that no file is needed"""
     waived: NotRequired[list[str] | None]
-    """documents with `is_own_id` that are not needed, because the applicant has level 3"""
+    """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
     fetched: list[str]
     """documents that came from their issuer, so that no file is needed"""
 

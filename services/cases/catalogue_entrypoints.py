@@ -24,6 +24,7 @@ from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.filing.drafts import quick_filing, start_page
+from services.cases.item_editing.linking.queries import count_waiting
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.reports.failed_searches import buffer
 
@@ -69,6 +70,7 @@ class CatalogueEntrypoints(CasesBase):
             readiness["verified_identity"] = city_store.load_newest(tx.session).verified_identity
             readiness["can_choose_identity"] = can_choose_identity(tx.session)
             readiness["has_seals"] = tx.has_seals
+            readiness["materials_to_link"] = count_waiting(tx.session)
             return readiness
 
     @rpc

@@ -12,7 +12,7 @@ import click
 import yaml
 
 from chassis.db.database import Database
-from cli.commands.catalogue import copy_templates, import_guides, import_lists, open_and_close
+from cli.commands.catalogue import copy_templates, document_links, import_guides, import_lists, open_and_close
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import current_language
@@ -30,6 +30,7 @@ from services.cases.catalogue import (
 )
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN, Catalogue, ServiceItem
+from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.file_validation import Report, check_files
@@ -37,6 +38,7 @@ from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
 from services.cases.filing.drafts.commands import notify_of_withdrawal
+from services.cases.item_editing.linking import commands as linking
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 _LANGUAGE = click.option(
@@ -54,6 +56,7 @@ catalogue.add_command(copy_templates.copy_template)
 catalogue.add_command(open_and_close.open_items)
 catalogue.add_command(open_and_close.close_items)
 catalogue.add_command(import_guides.import_list)
+catalogue.add_command(document_links.link_documents)
 catalogue.add_command(import_lists.show_lists)
 catalogue.add_command(import_lists.import_shared_list)
 
@@ -68,7 +71,7 @@ def publish(paths: tuple[Path, ...], language: str) -> None:
     """
     database = cases_database()
     live = cache.published(database)
-    report = check_files(paths, [item.description for item in live.all()], _load_bundle_sources(live))
+    report = _check_with_published(paths, live)
     if report.errors:
         refuse(report.describe(report.errors, language))
     try:
@@ -160,6 +163,8 @@ def restore(codes: tuple[str, ...]) -> None:
     except BrokenCatalogue as broken:
         refuse(map(str, broken.errors))
     click.echo("\n".join(f"{code}: published again" for code in restored) or "nothing changed: not withdrawn")
+    # a link may have been taken back while they were withdrawn
+    print_errors(linking.publish_all(cases_database())["refused"].values())
 
 
 @catalogue.command()
@@ -178,7 +183,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     """
     live = None if shipped else _published_if_reachable(language) if paths else cache.published(cases_database())
     published = [item.description for item in (live or yaml_loader.shipped()).all()]
-    report = check_files(paths, published, _load_bundle_sources(live) if live else {})
+    report = _check_with_published(paths, live) if live else check_files(paths, published)
     codes, valid_parts = {code for file in report.files for code in file.items}, set[bytes]()
     others = [each for each in published if each["code"] not in codes and WITHDRAWN not in each]
     report.errors += [error for each in others for error in errors_of(as_if_open(each), valid_parts)]
@@ -197,9 +202,11 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     click.echo(f"{len(codes) + len(others):,} items, no faults")
 
 
-def _load_bundle_sources(live: Catalogue) -> dict[str, dict[str, Any]]:
+def _check_with_published(paths: Iterable[Path], live: Catalogue) -> Report:
     with cases_database().transaction() as session:
-        return store.load_sources(session, [item.code for item in live.all() if item.is_joint and item.is_online])
+        bundles = store.load_sources(session, [item.code for item in live.all() if item.is_joint and item.is_online])
+        links = link_store.load(session)
+    return check_files(paths, [item.description for item in live.all()], bundles, links)
 
 
 def _published_if_reachable(language: str) -> Catalogue | None:

@@ -64,6 +64,7 @@ class Documents(BaseModel):
     declarable: list[str] = Field(description="documents that the applicant can still declare while the case is open")
     seen: list[str] = Field(description="documents whose originals staff have seen, so that no file is needed")
     waived: list[str] | None = Field(
-        default=None, description="documents with `is_own_id` that are not needed, because the applicant has level 3"
+        default=None,
+        description="documents that are not needed: one's own ID card at level 3, and a company's own business licence",
     )
     fetched: list[str] = Field(description="documents that came from their issuer, so that no file is needed")

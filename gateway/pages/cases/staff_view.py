@@ -35,8 +35,9 @@ from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
+from onehall.contracts.actors import is_company
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
-from onehall.contracts.questions import Form
+from onehall.contracts.questions import Document, Form
 from onehall.contracts.questions.arithmetic import Gap
 
 BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
@@ -110,7 +111,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),
-        "waived": [name for code, name in action_forms.documents_of(file, page.translate) if code in waived],
+        "waived": _explain_waivers(file, waived, page),
         "rows": (rows := _rows(common["form"], documents, file, correction, unknown)),
         "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
         "tables": _tables(common["form"], rows, correction, unknown),
@@ -242,6 +243,17 @@ def _first_button(file: CaseFile, hidden: Collection[str]) -> str:
         if name in (*file["actions"], *file.get("decisions", ())) and not has_choice:
             return name
     return ""
+
+
+def _explain_waivers(file: CaseFile, waived: set[str], page: Page) -> list[tuple[str, str]]:
+    """Return the name of each waived document, and the reason."""
+    explained = []
+    for document in map(Document.of, file["item"]["documents"] if waived else ()):
+        if document.code in waived:
+            is_licence = document.is_own_licence and is_company(file["case"]["applicant"])
+            reason = page.translate("own-licence.why" if is_licence else "own-id.why")
+            explained.append((page.translate.pick(document.name), reason))
+    return explained
 
 
 def _with_views(document: dict[str, Any], correction: Correction | None) -> dict[str, Any]:

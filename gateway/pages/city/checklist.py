@@ -58,6 +58,7 @@ class Checklist:
             "staff": bool(self.staff["officers"]),
             "email": self.staff["email_confirmed_at"] is not None,
             "services": bool(self.catalogue["online"]) and not self.catalogue["of_demo"],
+            "links": bool(self.catalogue["online"]) and self.catalogue.get("materials_to_link") == 0,
             "identity": self.catalogue.get("verified_identity") is not None,
         }
 

@@ -31,6 +31,7 @@ _SECTIONS: Final = {"form": "questions", "documents": "documents", "steps": "pro
 _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
+    "holder": "document-holder",
     "verified_identity": "verified-identity",
     "themes": "theme",
     "role": "step-role",

@@ -1,4 +1,4 @@
-"""The editor's page "documents": what applicants hand in, when, and what proves it."""
+"""The editor's page "documents": what applicants hand in, when, and which document of whom it is."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from chassis.domain import document_name_detection
 from gateway.pages.item_editor import conditions, paste_parser, router_factory
 from gateway.pages.item_editor.conditions import Questions
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
+from onehall.contracts.questions.form import HOLDERS
+from onehall.contracts.responses.item_editing import ConfirmedLink
 
-_HOLDERS: Final = ("applicant", "department", "platform")
 _TYPES: Final = {"pdf": "PDF", "jpeg": "JPEG", "png": "PNG", "docx": "Word", "ofd": "OFD"}
 
 
@@ -67,10 +68,16 @@ def _remove(e: Editing, code: str) -> None:
 def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     t, name = e.t, chinese(e.get((*path, "name")))
     yield Field((*path, "name"), t("editor.document-name"))
+    link = _find_link(e, path)
+    yield from _proofs(e, (*path, "proofs"), link)
+    yield _holder(e, path, link)
     yield from conditions.fields(e, path, questions, t("editor.needed-when"))
-    yield Field((*path, "optional"), t("editor.document-optional"), "flag")
-    holders = {each: t.word("editor.label-holder", each) for each in _HOLDERS}
-    yield Field((*path, "source"), t("editor.holder"), "select", options=holders, default="applicant")
+    is_agents = link is not None and link["holder"] == "agent"
+    yield Field((*path, "optional"), t("editor.document-optional"), "flag", default=is_agents)
+    # only a file can say how a document is fetched, so the editor offers just the way back
+    if (provider := e.get((*path, "source"), "applicant")) != "applicant":
+        providers = {code: t.word("editor.label-holder", code) for code in ("applicant", str(provider))}
+        yield Field((*path, "source"), t("editor.holder"), "select", options=providers, default="applicant")
     groups = {
         code: t("editor.for-each", rows=chinese(each.get("title")))
         for code, each in questions.items()
@@ -79,18 +86,11 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     yield Field(
         (*path, "for_each"), t("editor.copies"), "select", options={"": t("editor.once")} | groups, is_rare=not groups
     )
-    yield from _proofs(e, (*path, "proofs"))
     yield Field((*path, "hint"), t("editor.hint"))
     rare = partial(Field, is_rare=True)
     yield rare((*path, "may_follow"), t("editor.may-follow"), "flag")
     yield rare((*path, "may_be_declared"), t("editor.may-be-declared"), "flag")
     yield rare((*path, "is_form"), t("editor.is-form"), "flag", default=document_name_detection.is_form(name))
-    yield rare(
-        (*path, "is_own_id"),
-        t("editor.is-own-id"),
-        "flag",
-        default=document_name_detection.is_own_id(name) and not e.get((*path, "for_each")),
-    )
     moments = {"filing": t("editor.at-filing"), "acceptance": t("editor.at-acceptance")}
     yield rare((*path, "needed"), t("editor.needed-by"), "select", options=moments, default="filing")
     yield rare((*path, "electronic"), t("editor.electronic"), "flag", default=True)
@@ -99,15 +99,39 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     yield rare((*path, "megabytes"), t("editor.megabytes"), "number")
 
 
-def _proofs(e: Editing, path: Path) -> Iterator[Field]:
+def _find_link(e: Editing, path: Path) -> ConfirmedLink | None:
+    if not document_name_detection.is_linkable(e.rest(path, ())):
+        return None
+    return e.draft.get("links", {}).get(chinese(e.get((*path, "name"))))
+
+
+def _holder(e: Editing, path: Path, link: ConfirmedLink | None) -> Field:
+    def write(holder: str) -> None:
+        e.put((*path, "holder"), holder or None)
+        e.put((*path, "is_own_id"), None)
+        if link and holder:
+            # the link no longer applies, and its types must not get lost
+            e.put((*path, "proofs"), link["types"])
+
+    options = {"": e.t("editor.proof-itself")}
+    options |= {holder: e.t.word("document-holder", holder) for holder in HOLDERS}
+    if link:
+        options[""] = e.t("editor.as-linked", answer=options[link["holder"]])
+    return Field((*path, "holder"), e.t("editor.whose"), "select", e.t("editor.whose-hint"), options, write=write)
+
+
+def _proofs(e: Editing, path: Path, link: ConfirmedLink | None) -> Iterator[Field]:
     own = {code: each["name"] for code, each in e.get(("papers",), {}).items()}
     names = {code: chinese(name) for code, name in (e.draft.get("papers", {}) | own).items()}
     chosen = {code: names.get(code, code) for code in e.get(path, ())}
     if chosen:
         yield Field(path, e.t("editor.proofs"), "checks", options=chosen)
-    others = {"": "" if chosen else e.t("editor.proof-itself")} | {
-        code: names[code] for code in names if code not in chosen
-    }
+    others = {"": "" if chosen else e.t("editor.proof-itself")}
+    if link:
+        others[""] = e.t("editor.as-linked", answer=" / ".join(names.get(code, code) for code in link["types"]))
+    # nobody may be asked to upload only what this platform has issued
+    left_out = chosen or e.draft.get("certificates", ())
+    others |= {code: name for code, name in names.items() if code not in left_out}
     label = e.t("editor.proof-also" if chosen else "editor.proofs")
     yield Field(
         path, label, "select", options=others, value="", write=lambda code: e.put(path, [*chosen, code]), name="proof"

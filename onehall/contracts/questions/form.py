@@ -144,6 +144,11 @@ class Document:
         return bool(self.described.get("is_own_id"))
 
     @property
+    def is_own_licence(self) -> bool:
+        """Whether the applicant's business licence suffices."""
+        return self.holder == "applicant" and BUSINESS_LICENCE in self.proofs and self.source == "applicant"
+
+    @property
     def is_required(self) -> bool:
         """Whether it is required whenever it is asked for."""
         return bool(self.described.get("required") or self.described.get("required_then"))

@@ -30,6 +30,11 @@ class Problem(TypedDict):
     circle: list[CircleLink]
 
 
+class ConfirmedLink(TypedDict):
+    types: list[str]
+    holder: str
+
+
 class ItemDraft(TypedDict):
     """`own_regions` is None if the reader may change everything. Otherwise they may change only the overrides of
     these regions. `papers` has the names of what can prove a document, and `certificates` those that items issue."""
@@ -48,6 +53,8 @@ class ItemDraft(TypedDict):
     problems: list[Problem]
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
+    links: NotRequired[dict[str, ConfirmedLink]]
+    """The links that apply to its documents, by their names."""
     bundle: NotRequired[Bundle]
     published: NotRequired[Source]
     """The `asks` and `situations` that people may have answered."""

@@ -26,3 +26,4 @@ class CatalogueReadiness(TypedDict):
     verified_identity: NotRequired[Requirement | None]
     can_choose_identity: NotRequired[bool]
     has_seals: NotRequired[bool]
+    materials_to_link: NotRequired[int]

@@ -51,6 +51,7 @@ from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.move_file import may_move
 from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import queries as declaration_queries
 from services.cases.documents.declarations import store as declarations
@@ -206,7 +207,8 @@ def file_of(
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
     files = [each for each in attached if is_visible(tx, each)]
     described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
-    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), is_identified=case.is_identified)
+    waived = list_waived(described, case.applicant, is_identified=case.is_identified)
+    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), waived=waived)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -311,16 +313,14 @@ def _documents(
     declared: Sequence[Declaration],
     fetched: Collection[str],
     *,
-    is_identified: bool,
+    waived: Collection[str],
 ) -> DocumentsView:
     """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
-    return documents_view(
-        described, files, declared, demanded, seen, fetched, is_identified=is_identified, member=tx.actor.member
-    )
+    return documents_view(described, files, declared, demanded, seen, fetched, waived=waived, member=tx.actor.member)
 
 
 def _requestable_again(

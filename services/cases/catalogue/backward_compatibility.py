@@ -9,7 +9,9 @@ from typing import Any, Final
 
 from chassis.db import feature_gates
 from chassis.db.database import Session
+from onehall.contracts.questions import Document
 from services.cases.catalogue import store
+from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.item_questions import walk_questions
 from services.cases.catalogue.validation.error_messages import item_error
@@ -26,6 +28,8 @@ class NewKeys:
     of_question: tuple[str, ...] = ()
     """Keywords of any question: in the form, its rows, the record of a step, or what is granted."""
     formats: tuple[str, ...] = ()
+    type_prefixes: tuple[str, ...] = ()
+    """What the codes of new shipped document types begin with."""
 
 
 NEW_KEYS: Final = {
@@ -39,8 +43,12 @@ NEW_KEYS: Final = {
         formats=("bank-card",),
     ),
     "0.6.0": NewKeys(
-        of_item=("verified_identity",),
+        of_item=(
+            "documents.holder",
+            "verified_identity",
+        ),
         of_question=("x-convert-units", "x-identifies", "x-reworded"),
+        type_prefixes=("cn-",),
     ),
 }
 
@@ -91,6 +99,11 @@ def _find_keys(description: Description, keys: NewKeys) -> Iterator[str]:
     """Yield the JSONPath of each use of these keys."""
     for key in keys.of_item:
         yield from _find_key(description, key.split("."), "$")
+    for index, document in enumerate(description.get("documents", ())):
+        if any(
+            code.startswith(keys.type_prefixes) and code in shipped_types() for code in Document.of(document).proofs
+        ):
+            yield f"$.documents[{index}].proofs"
     for path, question, _ in walk_questions(description):
         yield from (f"{path}.{keyword}" for keyword in keys.of_question if keyword in question.schema)
         if question.schema.get("format") in keys.formats:

@@ -4,9 +4,10 @@ which of them the platform holds itself."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from chassis.util import yaml_files
 
@@ -15,10 +16,34 @@ _FILE = Path(__file__).parent / "papers.yaml"
 DocumentKinds = Mapping[str, Mapping[str, Any]]
 
 
+@dataclass(frozen=True, slots=True)
+class DocumentType:
+    """A kind of document to which materials can be linked."""
+
+    code: str
+    name: dict[str, str]
+    held_by: Literal["person", "company", "either", "child"] = "either"
+    spellings: tuple[str, ...] = ()
+
+
 @cache
 def shipped() -> DocumentKinds:
-    kinds: DocumentKinds = yaml_files.read_shipped(_FILE)
-    return kinds
+    """Return the shipped kinds with the keys of an item's `papers`, which may repeat them."""
+    return {
+        code: {key: kind[key] for key in ("name", "issuer", "given_by", "held") if key in kind}
+        for code, kind in yaml_files.read_shipped(_FILE).items()
+    }
+
+
+@cache
+def shipped_types() -> Mapping[str, DocumentType]:
+    return {
+        code: DocumentType(
+            code, kind.get("short_name", kind["name"]), kind["held_by"], tuple(kind.get("spellings", ()))
+        )
+        for code, kind in yaml_files.read_shipped(_FILE).items()
+        if "held_by" in kind
+    }
 
 
 def document_kinds_of(descriptions: Iterable[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

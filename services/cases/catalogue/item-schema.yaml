@@ -168,6 +168,8 @@ properties:
         is_form: {type: boolean}
         # it is the applicant's own ID card, which is not asked of an account of level 3
         is_own_id: {type: boolean}
+        # whose it is. A company that files for itself is not asked for the applicant's business licence
+        holder: {enum: [applicant, agent, representative, spouse, other]}
         # it is asked for only with these answers, or once for each row of a group. Then `required` is false, so that
         # clients which do not know these keys never demand it, and `required_then` says whether it is required
         only_if: {$ref: "#/$defs/one_of"}

@@ -4,10 +4,20 @@
 #   issuer   who gives it, outside this catalogue; without one it is the applicant's own, such as a photograph
 #   given_by whom the platform asks for it: a department, or an organisation under an agreement, by its code
 #   held     the platform has it or makes it: whoever demands it from the applicant asks for a strange proof
+#
+# Those with `held_by` are the document types to which materials are linked (docs/editors/document-links.md):
+#
+#   held_by    person, company or either; `child` if a parent usually hands it in
+#   spellings  what guides call it besides its name
+#   short_name its name in links, where that differs
+#
+# New codes begin with `cn-`, so that they cannot collide with the `papers` and results of a city's items.
 resident-identity-card:
   name: {zh-Hans: 居民身份证, zh-Hant: 居民身份證, en: Resident identity card}
   issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   given_by: {department: public-security}
+  held_by: person
+  spellings: [身份证, 身份证件, 身份证明, 身份证明文件, 身份证明材料]
 border-document:
   name:
     zh-Hans: 港澳台居民来往通行证、外国人永久居留身份证或者护照
@@ -18,6 +28,8 @@ household-register:
   name: {zh-Hans: 居民户口簿, zh-Hant: 居民戶口簿, en: Household register}
   issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   given_by: {department: public-security}
+  held_by: person
+  spellings: [户口簿, 户口本, 户口薄]
 photograph:
   name: {zh-Hans: 不戴帽子的照片, zh-Hant: 不戴帽子的相片, en: Photo without a hat}
 housing-proof:
@@ -30,22 +42,33 @@ birth-medical-certificate:
   name: {zh-Hans: 出生医学证明, zh-Hant: 出生醫學證明, en: Medical certificate of birth}
   issuer: {zh-Hans: 接生的医疗机构, zh-Hant: 接生的醫療機構, en: The hospital where the child was born}
   given_by: {organisation: city-hospital}
+  held_by: child
+  spellings: [出生证, 出生证明]
 marriage-certificate:
   name: {zh-Hans: 结婚证, zh-Hant: 結婚證, en: Marriage certificate}
   issuer: {zh-Hans: 婚姻登记机关, zh-Hant: 婚姻登記機關, en: The marriage registry}
   given_by: {department: civil-affairs}
+  held_by: person
+  spellings: [结婚证书]
 company-licence:
   name: {zh-Hans: 企业营业执照, zh-Hant: 企業營業執照, en: Business licence of a company}
   issuer: {zh-Hans: 市场监督管理部门, zh-Hant: 市場監督管理部門, en: The market regulation office}
   given_by: {department: market-regulation}
+  held_by: company
+  spellings: [工商营业执照, 工商执照, 法人营业执照]
+  short_name: {zh-Hans: 营业执照, zh-Hant: 營業執照, en: Business licence}
 premises-documents:
   name: {zh-Hans: 经营场所使用相关文件, zh-Hant: 經營場所使用相關文件, en: Documents that show that you may use the business premises}
 insurance-certificate:
   name: {zh-Hans: 医保电子凭证, zh-Hant: 醫保電子憑證, en: Electronic medical insurance certificate}
   issuer: {zh-Hans: 医疗保障部门, zh-Hant: 醫療保障部門, en: The medical insurance office}
+  held_by: person
+  spellings: [医保码]
 social-security-card:
   name: {zh-Hans: 社会保障卡, zh-Hant: 社會保障卡, en: Social security card}
   issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
+  held_by: person
+  spellings: [社保卡]
 hospital-invoice:
   name: {zh-Hans: 医院收费票据, zh-Hant: 醫院收費票據, en: Hospital invoice}
   issuer: {zh-Hans: 医疗机构, zh-Hant: 醫療機構, en: The hospital}
@@ -58,3 +81,175 @@ diagnosis-certificate:
 registration-application:
   name: {zh-Hans: 由平台按所填表单生成的登记申请书, zh-Hant: 由平台按所填表單生成的登記申請書, en: Application that the platform makes from the form}
   held: true
+cn-residence-permit:
+  name: {zh-Hans: 居住证, zh-Hant: 居住證, en: Residence permit}
+  held_by: person
+cn-compatriot-residence-permit:
+  name: {zh-Hans: 港澳台居民居住证, zh-Hant: 港澳台居民居住證, en: "Residence permit for Hong Kong, Macao and Taiwan residents"}
+  held_by: person
+  spellings: [港澳居民居住证, 台湾居民居住证]
+cn-passport:
+  name: {zh-Hans: 护照, zh-Hant: 護照, en: Passport}
+  held_by: person
+  spellings: [普通护照, 中国护照, 因私护照]
+cn-hong-kong-macao-permit:
+  name: {zh-Hans: 往来港澳通行证, zh-Hant: 往來港澳通行證, en: Permit for travel to Hong Kong and Macao}
+  held_by: person
+  spellings: [港澳通行证]
+cn-taiwan-permit:
+  name: {zh-Hans: 往来台湾通行证, zh-Hant: 往來台灣通行證, en: Permit for travel to Taiwan}
+  held_by: person
+  spellings: [大陆居民往来台湾通行证, 台湾通行证]
+cn-home-return-permit:
+  name: {zh-Hans: 港澳居民来往内地通行证, zh-Hant: 港澳居民來往內地通行證, en: Mainland travel permit for Hong Kong and Macao residents}
+  held_by: person
+  spellings: [回乡证]
+cn-taiwan-resident-permit:
+  name: {zh-Hans: 台湾居民来往大陆通行证, zh-Hant: 台灣居民來往大陸通行證, en: Mainland travel permit for Taiwan residents}
+  held_by: person
+  spellings: [台胞证]
+cn-permanent-resident-card:
+  name: {zh-Hans: 外国人永久居留身份证, zh-Hant: 外國人永久居留身份證, en: Foreign permanent resident ID card}
+  held_by: person
+  spellings: [外国人永久居留证]
+cn-driving-licence:
+  name: {zh-Hans: 机动车驾驶证, zh-Hant: 機動車駕駛證, en: Driving licence}
+  held_by: person
+  spellings: [驾驶证]
+cn-vehicle-licence:
+  name: {zh-Hans: 机动车行驶证, zh-Hant: 機動車行駛證, en: Vehicle licence}
+  held_by: either
+  spellings: [行驶证, 车辆行驶证]
+cn-vehicle-registration:
+  name: {zh-Hans: 机动车登记证书, zh-Hant: 機動車登記證書, en: Vehicle registration certificate}
+  held_by: either
+  spellings: [车辆登记证书]
+cn-divorce-certificate:
+  name: {zh-Hans: 离婚证, zh-Hant: 離婚證, en: Divorce certificate}
+  held_by: person
+cn-disability-card:
+  name: {zh-Hans: 残疾人证, zh-Hant: 殘疾人證, en: Disability card}
+  held_by: person
+  spellings: [残疾证]
+cn-subsistence-allowance-card:
+  name: {zh-Hans: 最低生活保障证, zh-Hant: 最低生活保障證, en: Subsistence allowance card}
+  held_by: person
+  spellings: [低保证]
+cn-retirement-certificate:
+  name: {zh-Hans: 退休证, zh-Hant: 退休證, en: Retirement certificate}
+  held_by: person
+cn-discharge-certificate:
+  name: {zh-Hans: 退役证, zh-Hant: 退役證, en: Military discharge certificate}
+  held_by: person
+  spellings: [退出现役证, 退伍证, 转业证书, 军官转业证书]
+cn-employment-card:
+  name: {zh-Hans: 就业创业证, zh-Hant: 就業創業證, en: Employment and start-up card}
+  held_by: person
+  spellings: [就业失业登记证]
+cn-work-injury-decision:
+  name: {zh-Hans: 认定工伤决定书, zh-Hant: 認定工傷決定書, en: Decision that recognises a work injury}
+  held_by: person
+  spellings: [工伤认定决定书, 工伤认定书]
+cn-work-capacity-assessment:
+  name: {zh-Hans: 劳动能力鉴定结论书, zh-Hant: 勞動能力鑑定結論書, en: Assessment of the capacity to work}
+  held_by: person
+  spellings: [劳动能力鉴定结论, 劳动能力鉴定书]
+cn-diploma:
+  name: {zh-Hans: 学历证书, zh-Hant: 學歷證書, en: Diploma}
+  held_by: person
+  spellings: [毕业证书]
+cn-degree-certificate:
+  name: {zh-Hans: 学位证书, zh-Hant: 學位證書, en: Degree certificate}
+  held_by: person
+cn-vocational-qualification:
+  name: {zh-Hans: 职业资格证书, zh-Hant: 職業資格證書, en: Vocational qualification certificate}
+  held_by: person
+cn-skill-level-certificate:
+  name: {zh-Hans: 职业技能等级证书, zh-Hant: 職業技能等級證書, en: Vocational skill level certificate}
+  held_by: person
+  spellings: [技能等级证书]
+cn-professional-title:
+  name: {zh-Hans: 职称证书, zh-Hant: 職稱證書, en: Certificate of a professional title}
+  held_by: person
+  spellings: [专业技术职务任职资格证书, 专业技术资格证书, 专业技术职务证书]
+cn-teacher-qualification:
+  name: {zh-Hans: 教师资格证书, zh-Hant: 教師資格證書, en: Teacher's qualification certificate}
+  held_by: person
+cn-physician-qualification:
+  name: {zh-Hans: 医师资格证书, zh-Hant: 醫師資格證書, en: Physician's qualification certificate}
+  held_by: person
+cn-physician-licence:
+  name: {zh-Hans: 医师执业证书, zh-Hant: 醫師執業證書, en: Physician's practising certificate}
+  held_by: person
+cn-nurse-licence:
+  name: {zh-Hans: 护士执业证书, zh-Hant: 護士執業證書, en: Nurse's practising certificate}
+  held_by: person
+cn-pharmacist-qualification:
+  name: {zh-Hans: 执业药师资格证书, zh-Hant: 執業藥師資格證書, en: Pharmacist's qualification certificate}
+  held_by: person
+  spellings: [执业药师职业资格证书]
+cn-pharmacist-registration:
+  name: {zh-Hans: 执业药师注册证, zh-Hant: 執業藥師註冊證, en: Pharmacist's registration certificate}
+  held_by: person
+cn-legal-qualification:
+  name: {zh-Hans: 法律职业资格证书, zh-Hant: 法律職業資格證書, en: Legal qualification certificate}
+  held_by: person
+  spellings: [律师资格证书]
+cn-lawyer-licence:
+  name: {zh-Hans: 律师执业证, zh-Hant: 律師執業證, en: Lawyer's practising certificate}
+  held_by: person
+  spellings: [律师执业证书, 律师证]
+cn-property-certificate:
+  name: {zh-Hans: 不动产权证书, zh-Hant: 不動產權證書, en: Real property certificate}
+  held_by: either
+  spellings: [房产证, 房屋所有权证, 房屋产权证, 房地产权证, 不动产权属证书]
+cn-sea-use-certificate:
+  name: {zh-Hans: 海域使用权证书, zh-Hant: 海域使用權證書, en: Certificate of the right to use a sea area}
+  held_by: either
+cn-public-institution-certificate:
+  name: {zh-Hans: 事业单位法人证书, zh-Hant: 事業單位法人證書, en: Certificate of a public institution}
+  held_by: company
+  spellings: [法人证书, 事业单位登记证书, 事业单位法人登记证书]
+cn-association-certificate:
+  name: {zh-Hans: 社会团体法人登记证书, zh-Hant: 社會團體法人登記證書, en: Registration certificate of an association}
+  held_by: company
+  spellings: [社会团体登记证书]
+cn-non-enterprise-certificate:
+  name: {zh-Hans: 民办非企业单位登记证书, zh-Hant: 民辦非企業單位登記證書, en: Registration certificate of a private non-enterprise unit}
+  held_by: company
+cn-credit-code-certificate:
+  name: {zh-Hans: 统一社会信用代码证书, zh-Hant: 統一社會信用代碼證書, en: Unified social credit code certificate}
+  held_by: company
+cn-food-business-licence:
+  name: {zh-Hans: 食品经营许可证, zh-Hant: 食品經營許可證, en: Food business licence}
+  held_by: either
+cn-food-production-licence:
+  name: {zh-Hans: 食品生产许可证, zh-Hant: 食品生產許可證, en: Food production licence}
+  held_by: company
+cn-drug-business-licence:
+  name: {zh-Hans: 药品经营许可证, zh-Hant: 藥品經營許可證, en: Drug business licence}
+  held_by: company
+cn-drug-production-licence:
+  name: {zh-Hans: 药品生产许可证, zh-Hant: 藥品生產許可證, en: Drug production licence}
+  held_by: company
+cn-medical-institution-licence:
+  name: {zh-Hans: 医疗机构执业许可证, zh-Hant: 醫療機構執業許可證, en: Practising licence of a medical institution}
+  held_by: company
+cn-law-firm-licence:
+  name: {zh-Hans: 律师事务所执业许可证, zh-Hant: 律師事務所執業許可證, en: Practising licence of a law firm}
+  held_by: company
+cn-road-transport-licence:
+  name: {zh-Hans: 道路运输经营许可证, zh-Hant: 道路運輸經營許可證, en: Road transport business licence}
+  held_by: either
+cn-land-planning-permit:
+  name: {zh-Hans: 建设用地规划许可证, zh-Hant: 建設用地規劃許可證, en: Planning permit for construction land}
+  held_by: either
+cn-project-planning-permit:
+  name: {zh-Hans: 建设工程规划许可证, zh-Hant: 建設工程規劃許可證, en: Planning permit for a construction project}
+  held_by: either
+cn-construction-permit:
+  name: {zh-Hans: 建筑工程施工许可证, zh-Hant: 建築工程施工許可證, en: Construction permit}
+  held_by: either
+cn-mining-licence:
+  name: {zh-Hans: 采矿许可证, zh-Hant: 採礦許可證, en: Mining licence}
+  held_by: either

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from chassis.domain.document_name_detection import material_name
 from onehall.contracts.errors import NotFound
-from onehall.contracts.responses.item_editing import ItemDraft
+from onehall.contracts.responses.item_editing import ConfirmedLink, ItemDraft, Source
 from services.cases.catalogue import document_kinds, imported_guide_store
 from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Links, ServiceContext
 from services.cases.catalogue.source.compiler import list_regions, split_by_region
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.source.translations import in_all_languages
@@ -20,13 +23,29 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
     shown = view(tx, require_own(tx, code), check=check)
     if with_papers:
         # imported guides define thousands of kinds, which nobody could choose from
-        in_use = {*document_kinds.shipped(), *store.as_json(shown["source"]).split('"')}
+        uploadable = (kind for kind, known in document_kinds.shipped().items() if not known.get("held"))
+        in_use = {*uploadable, *store.as_json(shown["source"]).split('"')}
         results = filter(None, (item.result for item in tx.catalogue.all()))
         issued = {result.code: result.name for result in results if result.is_electronic or result.code in in_use}
         kinds = tx.catalogue.document_kinds.items()
         shown["papers"] = {kind: each["name"] for kind, each in kinds if kind in in_use} | issued
         shown["certificates"] = list(issued)
+        links = link_store.load(tx.session)
+        shown["papers"] |= {kind: known.name for kind, known in links.types.items()}
+        shown["links"] = _find_links(shown["source"], links)
     return shown
+
+
+def _find_links(source: Source, links: Links) -> dict[str, ConfirmedLink]:
+    documents = source.get("documents")
+    if not isinstance(documents, dict):
+        return {}
+    service = ServiceContext.of(source)
+    return {
+        name: {"types": list(link.types), "holder": link.holder}
+        for name in map(material_name, documents.values())
+        if (link := links.find(name, service)) and link.types
+    }
 
 
 def require_readable(tx: Transaction, code: str) -> Draft:

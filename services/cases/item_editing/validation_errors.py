@@ -12,6 +12,7 @@ from chassis.util import yaml_files
 from onehall.contracts.responses.item_editing import Problem
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source import file_validation
 from services.cases.catalogue.source.compiler import Description, Source, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile, path_in_source
@@ -31,16 +32,18 @@ def problems_of(source: Source) -> list[Problem]:
     return _problems(report.files[0], report.errors, report.warnings)
 
 
-def check(source: Source) -> file_validation.Report:
-    report = file_validation.Report([_as_file(source)])
+def check(source: Source, links: Links = NO_LINKS) -> file_validation.Report:
+    report = file_validation.Report([_as_file(source)], links=links)
     file_validation.check_each(report)
     return report
 
 
-def problems_across(sources: Sequence[Source], published: Sequence[Description]) -> dict[str, list[Problem]]:
+def problems_across(
+    sources: Sequence[Source], published: Sequence[Description], links: Links = NO_LINKS
+) -> dict[str, list[Problem]]:
     """Return all problems of sources that are to be published together, by their codes. What they would break in
     another item is a problem of each."""
-    report = file_validation.Report([_as_file(each) for each in sources])
+    report = file_validation.Report([_as_file(each) for each in sources], links=links)
     file_validation.check_together(report, published)
     report.errors += [warning for warning in report.warnings if getattr(warning.translations, "key", "") == UNPROVIDED]
     names = {each["code"]: each["name"] for each in (*published, *report.descriptions)}

@@ -25,6 +25,8 @@ TRANSLATED_SOURCES = [
     *find_files("onehall/local", "*.py"),
     ROOT / "cli/common/output.py",
     ROOT / "cli/commands/catalogue/open_and_close.py",
+    ROOT / "cli/commands/catalogue/document_links.py",
+    ROOT / "cli/commands/catalogue/link_sheet.py",
 ]
 
 

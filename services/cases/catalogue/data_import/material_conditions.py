@@ -40,7 +40,9 @@ _ALWAYS: Final = re.compile(
 )
 _CASES: Final = re.compile(rf"(?:^|\()((?:(?:{_REPLACEMENT})[、或/]?)+)(?:的|(?:需要)?\)$|(?<=、)[^()]*\)$)")
 """Matches 换发的… and …（换发、补发）."""
-_GROUP: Final = re.compile(rf"^({_GROUPS})\w{{0,4}}(?:身份|证件)(?!.*表)|\(({_GROUPS})[^(),;]{{0,6}}\)$")
+_GROUP: Final = re.compile(
+    rf"^({_GROUPS})\w{{0,4}}(?:身份|证件)(?!.*表)|\(({_GROUPS})(?:{_GROUPS}|台|居民|人员|{_HAND_IN})*\)$"
+)
 _PREVIOUS: Final = re.compile(r"^(?:原|旧的?|所持有?的?)([^(),;、]{2,}?)(?:许可)?(?:证书?|执照|护照)")
 _CHANGES: Final = re.compile(f"{_REPLACEMENT}|调整|更[正名换]|转[移让入出]|迁|重新|复[核审]|年[检审]|校验|撤")
 _FIRST: Final = re.compile(f"首次|初次|新[办申设]|(?:办理|申[请领]|核发|签发|设立)[及和或、](?:{_REPLACEMENT})")

@@ -6,18 +6,18 @@ output may share parts with the source and with the defaults.
 
 from __future__ import annotations
 
-import hashlib
 import re
 from decimal import Decimal
 from typing import Any, Final
 
-from chassis.domain import department_codes, document_name_detection
+from chassis.domain import department_codes
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.links.model import NO_LINKS, Links
+from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
 from services.cases.catalogue.source.question_compiler import (
     company_questions,
-    compile_condition,
     compile_form,
     compile_questions,
     defaults,
@@ -79,7 +79,7 @@ def list_regions(source: Source) -> list[str]:
     return [str(item["region"]) for item in split_by_region(source).values()]
 
 
-def compile_item(source: Source, code: str, *, online: bool) -> Description:
+def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_LINKS) -> Description:
     """Return the description of one of the source's items."""
     own = split_by_region(source)[code]
     region = str(own["region"])
@@ -99,7 +99,7 @@ def compile_item(source: Source, code: str, *, online: bool) -> Description:
     if "usual_steps" in own and "steps" in item:
         item["steps"] = [each | own["usual_steps"].get(each["code"], {}) for each in item["steps"]]
     if "documents" in item:
-        _expand_documents(item)
+        _expand_documents(item, links)
     if online:
         item = {"channels": defaults()["item"]["channels"]} | item | ({} if "form" in own else compile_form(own))
         item = with_proposal(item, own) if "parts" in own else item
@@ -131,7 +131,8 @@ def _expand_short_forms(item: Description, source: Source) -> None:
         item["steps"] = compile_steps(item["steps"])
     if "counts_once" in item and "service" in item:
         item["counts_once"] = [
-            {"shared_as": f"service-{_hash(item['service'], *each['answers'])}"} | each for each in item["counts_once"]
+            {"shared_as": f"service-{short_hash(item['service'], *each['answers'])}"} | each
+            for each in item["counts_once"]
         ]
 
 
@@ -142,7 +143,7 @@ def _result(source: Source, code: str) -> dict[str, Any]:
     is_company_alone = "company_name" in company and not company["company_name"].get("optional")
     holder = [*company, *(() if is_company_alone else ("full_name", "id_document", "id_number"))]
     result = {
-        "code": f"{code}-result" if re.fullmatch("[a-z0-9-]{2,57}", code) else f"result-{_hash(code)}",
+        "code": f"{code}-result" if re.fullmatch("[a-z0-9-]{2,57}", code) else f"result-{short_hash(code)}",
         "name": defaults()["texts"]["decision"],
         "form": "decision",
         "electronic": False,
@@ -157,46 +158,12 @@ def _result(source: Source, code: str) -> dict[str, Any]:
     return ({"delivery": ["download", "counter"]} if is_plain else {}) | result
 
 
-def _expand_documents(item: Description) -> None:
+def _expand_documents(item: Description, links: Links) -> None:
     documents = item["documents"]
     if isinstance(documents, dict):
-        papers: dict[str, Any] = {}
-        service: str = item.get("service") or item["code"]
-        is_about_others = document_name_detection.is_about_others(item)
-        documents = item["documents"] = [
-            _document(code, each, service, papers, is_about_others) for code, each in documents.items()
-        ]
+        documents, papers = compile_documents(item, links)
+        item["documents"] = documents
         item |= {"papers": papers | item.get("papers", {})} if papers else {}
     may_follow = any(each.get("may_follow") for each in documents)
     item.setdefault("provisional_acceptance", {"open": may_follow} | ({"days": _DAYS_TO_FOLLOW} if may_follow else {}))
     item.setdefault("commitment", {"open": any(each.get("may_be_declared") for each in documents)})
-
-
-def _document(
-    code: str, written: str | dict[str, Any], service: str, papers: dict[str, Any], is_about_others: bool
-) -> dict[str, Any]:
-    """Return a document, and add its kind to `papers` if it names none."""
-    own: dict[str, Any] = {"name": written} if isinstance(written, str) else dict(written)
-    name = in_all_languages(own["name"])
-    document = {"code": code, "required": not own.pop("optional", False), "source": "applicant", "electronic": True}
-    document |= compile_condition(own.pop("if", {}), "only_if", "only_within") | own
-    if document.keys() & {"only_if", "only_within", "for_each"}:
-        document = {"required_then": document["required"]} | document | {"required": False}
-    if document["source"] == "applicant":
-        tests = {"is_form": document_name_detection.is_form, "is_own_id": document_name_detection.is_own_id}
-        if "for_each" in document or (is_about_others and not document_name_detection.names_applicant(name["zh-Hans"])):
-            # the 身份证 of a row is somebody else's
-            del tests["is_own_id"]
-        document |= {key: True for key, test in tests.items() if key not in own and test(name["zh-Hans"])}
-    if "proofs" in own:
-        return document
-    if document.get("is_own_id"):
-        return document | {"proofs": ["resident-identity-card"]}
-    # people are offered their earlier files of the same kind, but one service's 申请表 is of no use for another
-    kind = f"paper-{_hash(*name.values(), service if document.get('is_form') else '')}"
-    papers[kind] = {"name": name}
-    return document | {"proofs": [kind]}
-
-
-def _hash(*texts: str) -> str:
-    return hashlib.sha256("\0".join(texts).encode()).hexdigest()[:12]

@@ -23,6 +23,7 @@ from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import WITHDRAWN
+from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source import bundle_updates, compiler, file_reader, joint_proposal
 from services.cases.catalogue.source.compiler import Description, Source
 from services.cases.catalogue.source.file_reader import ItemFile
@@ -58,6 +59,7 @@ class Report:
     descriptions: list[Description] = field(default_factory=list)
     errors: list[ItemError] = field(default_factory=list)
     warnings: list[ItemError] = field(default_factory=list)
+    links: Links = NO_LINKS
 
     def file_of(self, code: str) -> ItemFile | None:
         return next((each for each in self.files if code in each.items or code == each.path.stem), None)
@@ -75,29 +77,32 @@ class Report:
 
 
 def check_files(
-    paths: Iterable[Path], published: Sequence[Description], bundle_sources: Mapping[str, Source] = MappingProxyType({})
+    paths: Iterable[Path],
+    published: Sequence[Description],
+    bundle_sources: Mapping[str, Source] = MappingProxyType({}),
+    links: Links = NO_LINKS,
 ) -> Report:
     """Check files by themselves, with each other, and with the published items. Published bundles with a source are
     checked as they will be once they have followed their parts (`bundle_updates`)."""
-    report = Report()
+    report = Report(links=links)
     for path in dict.fromkeys(paths):
         try:
             report.files.append(file_reader.read(path))
         except BrokenCatalogue as broken:
             report.errors += broken.errors
-    errors = list(complete_joint_items(report.files, published))
+    errors = list(complete_joint_items(report.files, published, links))
     if bundle_sources:
-        published = _with_updated_bundles(report.files, published, bundle_sources)
+        published = _with_updated_bundles(report.files, published, bundle_sources, links)
     check_together(report, published)
     report.errors += errors
     return report
 
 
 def _with_updated_bundles(
-    read: list[ItemFile], published: Sequence[Description], sources: Mapping[str, Source]
+    read: list[ItemFile], published: Sequence[Description], sources: Mapping[str, Source], links: Links
 ) -> list[Description]:
     before = {item["code"]: item for item in published}
-    after = _compile_parts(read, published)
+    after = _compile_parts(read, published, links)
     changes = find_changes(before, after)
     updated = {
         code: compiler.compile_item(joint_proposal.complete(source, after, changes), code, online=True)
@@ -107,21 +112,23 @@ def _with_updated_bundles(
     return list((before | updated).values())
 
 
-def _compile_parts(read: list[ItemFile], published: Sequence[Description]) -> dict[str, Description]:
+def _compile_parts(read: list[ItemFile], published: Sequence[Description], links: Links) -> dict[str, Description]:
     """Return the published items and those of the files, without the ones that have errors."""
-    others = Report([replace(file, items={}) for file in read if "parts" not in file.content])
+    others = Report([replace(file, items={}) for file in read if "parts" not in file.content], links=links)
     check_each(others)
     _tolerate_published_formulas(others, published)
     broken = {error.item for error in others.errors}
     return {item["code"]: item for item in (*published, *others.descriptions) if item["code"] not in broken}
 
 
-def complete_joint_items(read: list[ItemFile], published: Sequence[Description]) -> Iterator[ItemError]:
+def complete_joint_items(
+    read: list[ItemFile], published: Sequence[Description], links: Links = NO_LINKS
+) -> Iterator[ItemError]:
     """Add the proposed form to each source that has parts. These are published, or are among the files."""
     joint = [file for file in read if file.is_source and "parts" in file.content and can_compile(file.content)]
     if not joint:
         return
-    items = _compile_parts(read, published)
+    items = _compile_parts(read, published, links)
     for file in joint:
         written, file.content = file.content, joint_proposal.complete(file.content, items)
         yield from joint_proposal.errors_of_choices(written, file.content)
@@ -219,7 +226,7 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     if code != file.path.stem:
         # the default result is named after the file, not after the sibling
         complete |= {"code": file.path.stem, "regions": {str(source["region"]): {"code": source["code"]}}}
-    description = compiler.compile_item(complete, source["code"], online=True)
+    description = compiler.compile_item(complete, source["code"], online=True, links=report.links)
     report.errors += _as_errors(code, find_ineffective(description, item_rules.item_schema()["$defs"]))
     # an error that names what was removed is only a consequence
     removed = {key for each in violations if not each.meant for key in each.keys[1:]}

@@ -14,7 +14,10 @@ from typing import Final
 from chassis.db.database import Database, Session
 from services.cases.catalogue import backward_compatibility, change_events, imported_guide_store, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Links, normalize
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
+from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile
@@ -36,8 +39,8 @@ Progress = Callable[[int, int], object]
 """Is called after each item, with the number of those that are done and of all."""
 Outcome = NewVersion | str | None
 """What becomes of an item: a new version, the reason for skipping it, or None if it is unchanged."""
-Decide = Callable[[str, PublishedVersion | None, Source | None], Outcome]
-"""Takes an item's code, its published version and the source of that. It may raise `BrokenCatalogue`."""
+Decide = Callable[[str, PublishedVersion | None, Source | None, Links], Outcome]
+"""Takes an item's code, its published version, the source of that, and the links. It may raise `BrokenCatalogue`."""
 
 
 @dataclass
@@ -46,6 +49,7 @@ class Plan:
 
     decide: Decide
     current: Mapping[str, PublishedVersion]
+    links: Links
     max_bulletins: int | None = None
     outcomes: dict[str, Outcome] = field(default_factory=dict)
     guides: Mapping[str, Source] = field(default_factory=dict)
@@ -84,7 +88,7 @@ class Plan:
         valid_parts: set[bytes] = set()
         for done, code in enumerate(codes, 1):
             try:
-                outcome = self.outcomes[code] = self.decide(code, self.current.get(code), sources.get(code))
+                outcome = self.outcomes[code] = self.decide(code, self.current.get(code), sources.get(code), self.links)
                 if isinstance(outcome, NewVersion):
                     errors += item_rules.errors_of(item_rules.as_if_open(outcome.description), valid_parts)
             except BrokenCatalogue as broken:
@@ -99,7 +103,7 @@ def plan_import(database: Database, sources: Sequence[Source], progress: Progres
     `BrokenCatalogue`."""
     by_code = {code: source for source in sources for code in split_by_region(source)}
 
-    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
         source, online = by_code[code], before is not None and before.is_online
         if before and before.origin != IMPORT:
             return WITHDRAWN if before.is_withdrawn else EDITED
@@ -107,7 +111,7 @@ def plan_import(database: Database, sources: Sequence[Source], progress: Progres
             return None
         if before and before.has_form and missing_to_open(source):
             return MISSING_LIMIT
-        return _next_version(source, code, before, IMPORT, online=online)
+        return _next_version(source, code, before, IMPORT, links, online=online)
 
     return replace(_make_plan(database, by_code, decide, MAX_BULLETINS, progress), guides=by_code)
 
@@ -115,7 +119,7 @@ def plan_import(database: Database, sources: Sequence[Source], progress: Progres
 def plan_opening(database: Database, codes: Iterable[str], *, online: bool, progress: Progress | None = None) -> Plan:
     """Plan to open or to close items. Raise `BrokenCatalogue`, for example for closing a part of a joint item."""
 
-    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
         if before is None or before.is_withdrawn:
             return WITHDRAWN if before else UNKNOWN
         if before.is_online == online:
@@ -124,19 +128,31 @@ def plan_opening(database: Database, codes: Iterable[str], *, online: bool, prog
             return NO_SOURCE
         if online and missing_to_open(split_by_region(stored)[code]):
             return MISSING_LIMIT
-        return _next_version(stored, code, before, before.origin, online=online)
+        return _next_version(stored, code, before, before.origin, links, online=online)
 
     return _make_plan(database, dict.fromkeys(codes), decide, 0, progress)
+
+
+def plan_linking(database: Database, codes: Collection[str], progress: Progress | None = None) -> Plan:
+    """Plan to compile items again with today's links. They keep their origin, so that imports go on updating them."""
+
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
+        if before is None or stored is None or before.is_withdrawn:
+            return None
+        version = _next_version(stored, code, before, before.origin, links, online=before.is_online)
+        return None if version.digest == before.digest else version
+
+    return _make_plan(database, codes, decide, 0, progress)
 
 
 def plan_files(database: Database, files: Iterable[ItemFile]) -> Plan:
     """Plan to publish files that have passed `checks`. Raise `BrokenCatalogue`."""
     by_code = {code: file for file in files for code in file.items}
 
-    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
         content = by_code[code].content
         if by_code[code].is_source:
-            return _outcome_of_source(content, code, before, stored)
+            return _outcome_of_source(content, code, before, stored, links)
         is_new = new_versions_of_files([content], {code: before} if before else {})
         if not is_new:
             return None
@@ -154,17 +170,19 @@ def plan_edits(session: Session, sources: Iterable[Source]) -> Plan:
         for code in split_by_region(source)
     }
 
-    def decide(code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
-        return _outcome_of_source(by_code[code], code, before, stored)
+    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
+        return _outcome_of_source(by_code[code], code, before, stored, links)
 
-    plan = Plan(decide, store.load_published_versions(session))
+    plan = Plan(decide, store.load_published_versions(session), link_store.load(session))
     if errors := plan.add(by_code, store.load_sources(session, by_code)):
         raise BrokenCatalogue(errors)
     backward_compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
     return plan
 
 
-def _outcome_of_source(source: Source, code: str, before: PublishedVersion | None, stored: Source | None) -> Outcome:
+def _outcome_of_source(
+    source: Source, code: str, before: PublishedVersion | None, stored: Source | None, links: Links
+) -> Outcome:
     own = split_by_region(source)[code]
     online = begins_open(own)
     if before:
@@ -179,7 +197,7 @@ def _outcome_of_source(source: Source, code: str, before: PublishedVersion | Non
             online = before.is_online
         if (online or before.has_form) and (missing := missing_to_open(own)):
             raise BrokenCatalogue([item_error(code, f"$.{key}", "missing", name=key) for key in missing])
-    version = _next_version(source, code, before, FILE, online=online)
+    version = _next_version(source, code, before, FILE, links, online=online)
     formula_checks.require_converted_units(version.description)
     return version
 
@@ -192,7 +210,7 @@ def _make_plan(
     progress: Progress | None = None,
 ) -> Plan:
     with database.transaction() as session:
-        plan = Plan(decide, store.load_published_versions(session), max_bulletins)
+        plan = Plan(decide, store.load_published_versions(session), link_store.load(session), max_bulletins)
         sources = store.load_sources(session, codes)
     if errors := plan.add(codes, sources, progress):
         raise BrokenCatalogue(errors)
@@ -206,9 +224,12 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
     `plan.skipped` afterwards. Raise `BrokenCatalogue`."""
     store.lock(session)
     current = store.load_published_versions(session)
-    if current != plan.current:
-        stale = [code for code in plan.outcomes if current.get(code) != plan.current.get(code)]
+    links = link_store.load(session)
+    if current != plan.current or links != plan.links:
+        relinked = _find_relinked(plan, links)
+        stale = [code for code in plan.outcomes if code in relinked or current.get(code) != plan.current.get(code)]
         plan.current = current
+        plan.links = links
         if errors := plan.add(stale, store.load_sources(session, stale)):
             raise BrokenCatalogue(errors)
         _complete_and_validate(session, plan)
@@ -222,14 +243,25 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
     return Published(len(plan.new), len(plan.changed), len(plan.unchanged), list(versions))
 
 
+def _find_relinked(plan: Plan, links: Links) -> set[str]:
+    """Return the planned items with a material whose link has changed since the plan was made."""
+    names = {target.name for target, _ in links.confirmed.items() ^ plan.links.confirmed.items()}
+    return {
+        code
+        for code, version in plan.requested.items()
+        for document in ServiceItem(version.description).documents
+        if normalize(document.name["zh-Hans"]) in names
+    }
+
+
 def _next_version(
-    source: Source, code: str, before: PublishedVersion | None, origin: str, *, online: bool
+    source: Source, code: str, before: PublishedVersion | None, origin: str, links: Links, *, online: bool
 ) -> NewVersion:
     version = source.get("version", before.version + 1 if before else 1)
     # running cases read the published form, so only a guide that was never open goes without one
     keeps_form = "generated" not in source or "asks" in source or (before is not None and before.has_form)
     has_form = online or (keeps_form and not missing_to_open(split_by_region(source)[code]))
-    description = compile_item(source, code, online=has_form) | {"version": version, "online": online}
+    description = compile_item(source, code, online=has_form, links=links) | {"version": version, "online": online}
     stored = {key: value for key, value in source.items() if key != "version"}
     return NewVersion(description, digest(description), origin, stored)
 

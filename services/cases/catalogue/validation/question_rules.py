@@ -205,7 +205,8 @@ def _errors_of_row_document(
         yield f"{json_path}.for_each", localize("for-each", field=document["for_each"])
     if len(document["code"]) > _LONGEST_CODE_FOR_ROWS or any("--" in each["code"] for each in description["documents"]):
         yield f"{json_path}.code", localize("row-document-code", most=_LONGEST_CODE_FOR_ROWS)
-    for key in filter(document.get, ("keys", "compare", "is_own_id")):
+    of_applicant = ("holder",) if document.get("holder") == "applicant" else ()
+    for key in filter(document.get, ("keys", "compare", "is_own_id", *of_applicant)):
         yield f"{json_path}.{key}", localize("not-in-rows", key=key)
     if description.get("result", {}).get("photo") == document["code"]:
         yield "$.result.photo", localize("not-in-rows", key="photo")

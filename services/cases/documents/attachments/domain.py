@@ -255,11 +255,6 @@ def missing(item: Mapping[str, Any], present: Collection[str]) -> Missing:
     return Missing(tuple(each.code for each in now), later, tuple(each.code for each in now if each.by_acceptance))
 
 
-def own_ids(item: Mapping[str, Any]) -> list[str]:
-    """Return the codes of the documents that an identified applicant need not hand in (`Case.is_identified`)."""
-    return [each["code"] for each in item.get("documents", ()) if each.get("is_own_id")]
-
-
 def declarable(item: Mapping[str, Any]) -> list[str]:
     """Return the codes of the documents that may be declared instead of handed in."""
     if not item.get("commitment", {}).get("open"):

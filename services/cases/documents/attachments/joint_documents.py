@@ -170,6 +170,8 @@ def _merge_two(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
     needed = [each for each in (one, other) if Document.of(each).is_required]
     if any(one.get(key) != other.get(key) for key in _CONDITIONS):
         one = _undecided(one, one.get("for_each"))
+    if one.get("holder") != other.get("holder") or Document.of(one).is_own_licence != Document.of(other).is_own_licence:
+        one = {key: value for key, value in one.items() if key != "holder"}
     at_acceptance = all(each.get("needed") == attachments.ACCEPTANCE for each in needed or (one, other))
     return one | {
         "required": one["required"] or other["required"],

@@ -34,5 +34,5 @@ def _list_private_documents(item: Mapping[str, Any]) -> list[str]:
     return [
         document["code"]
         for document in item.get("documents", ())
-        if document.get("is_own_id") or has_agent_id(document["name"]["zh-Hans"])
+        if document.get("is_own_id") or document.get("holder") == "agent" or has_agent_id(document["name"]["zh-Hans"])
     ]

@@ -1,16 +1,16 @@
 """Finds reusable files: those that a person has handed in before, for the documents that a draft or case asks for now.
 
-Documents of different items count as the same if they accept the same proofs.
+Documents of different items count as the same if they accept the same proofs of the same holder.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
 from onehall.contracts import access as access_terms
+from onehall.contracts.questions import Document
 from services.cases.core import access_log
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.transaction import Transaction
@@ -30,11 +30,8 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     """
     upload_target = require_target(tx, target)
     description = joint_documents.described(tx.catalogue, tx.item(upload_target.item, upload_target.item_version))
-    codes_by_proofs = {
-        proofs: each["code"]
-        for each in description.get("documents", ())
-        if each["source"] == "applicant" and "for_each" not in each and (proofs := _proofs_of(each))
-    }
+    asked = map(Document.of, description.get("documents", ()))
+    wanted = [document for document in asked if document.source == "applicant" and not document.for_each]
     documents = domain.documents_of(description)
     found: dict[str, list[dict[str, Any]]] = {}
     numbers: dict[str, str | None] = {}
@@ -45,8 +42,9 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
             continue
         if not private_files.may_reuse(tx.actor, file):
             continue
-        described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
-        code = codes_by_proofs.get(_proofs_of(described.get(file.document, {})))
+        filed = next((known for known in tx.item(item, version).documents if known.code == file.document), None)
+        fitting = (document.code for document in reversed(wanted) if filed and is_same_document(filed, document))
+        code = next(fitting, None)
         # all pages of a document come from one case, the newest that has it
         if code is not None and numbers.setdefault(code, file.number) == file.number:
             found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
@@ -55,5 +53,11 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     return found
 
 
-def _proofs_of(document: Mapping[str, Any]) -> frozenset[str]:
-    return frozenset(document.get("proofs", ()))
+def is_same_document(filed: Document, wanted: Document) -> bool:
+    has_same_name = filed.name["zh-Hans"] == wanted.name["zh-Hans"]
+    if filed.holder is None and wanted.holder is not None and has_same_name:
+        # the file is from before the link
+        return wanted.holder == "applicant" or not filed.is_own_id
+    if set(filed.proofs) != set(wanted.proofs) or (filed.holder or "applicant") != (wanted.holder or "applicant"):
+        return False
+    return wanted.holder != "other" or has_same_name

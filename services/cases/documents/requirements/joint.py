@@ -12,6 +12,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.joint_documents import described, merged_of, of_case
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.requirements import from_registries
@@ -39,8 +40,12 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     declared = joint_declarations.list_active(tx, joint, open_parts)
     seen = store.list_seen(tx.session, joint)
     fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, joint, parts))
+    applicant = next((part.case.applicant for part in parts if part.case), "")
+    waived = list_waived(item, applicant)
     return {
-        "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes, member=tx.actor.member),
+        "documents": documents_view(
+            item, files, declared, seen=seen, fetched=fetched_codes, waived=waived, member=tx.actor.member
+        ),
         "asked_documents": item["documents"],
     }
 

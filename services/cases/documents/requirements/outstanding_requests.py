@@ -19,6 +19,7 @@ from services.cases.core import store
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.evidence import store as evidence
@@ -71,6 +72,9 @@ def answer_errors(session: Session, number: str, item: ServiceItem, form: object
         after = conditional_documents.resolve(item.description, validation.as_filed(form, item.validator))
         present = attachments.list_handed_in_since(session, number, requests[-1].at, with_unsent=True)
         present |= attachments.list_handed_in(session, number) | store.list_seen(session, number)
+        if case := store.load_case(session, number):
+            # not the ID card, because the corrected form may name somebody else
+            present.update(list_waived(after, case.applicant))
         outstanding = correction_effects.list_due(before, after, outstanding, present)
     lacking = [code for code in outstanding if code not in seen]
     errors = _document_errors(session, number, lacking) if lacking else []
@@ -178,7 +182,7 @@ def require_seen(session: Session, case: Case, item: Mapping[str, Any], details:
 
 
 def waived_in(case: Case, item: Mapping[str, Any]) -> set[str]:
-    return set(attachment_rules.own_ids(item)) if case.is_identified else set()
+    return set(list_waived(item, case.applicant, is_identified=case.is_identified))
 
 
 def list_unseen(session: Session, case: Case, item: Mapping[str, Any]) -> list[str]:

@@ -16,6 +16,7 @@ from services.cases.core.joint_parts import store as joint_parts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import access, joint_documents
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.requirements import from_registries, joint
 from services.cases.documents.requirements.views import documents_view, resolve_for_case
@@ -49,14 +50,9 @@ def list_documents(
         if conditional_documents.has_conditions(item):
             form, history = cases.load_form(tx.session, case.number), cases.load_history(tx.session, case.number)
             item = resolve_for_case(item, form, files, history, fetched_codes)
+        waived = list_waived(item, case.applicant, is_identified=case.is_identified)
         return documents_view(
-            item,
-            files,
-            *declared_and_demanded,
-            seen,
-            fetched_codes,
-            is_identified=case.is_identified,
-            member=tx.actor.member,
+            item, files, *declared_and_demanded, seen, fetched_codes, waived=waived, member=tx.actor.member
         )
     upload_target = access.require_target(tx, target)
     if upload_target.is_answer_photo:
@@ -75,7 +71,7 @@ def list_documents(
         item = joint_documents.described(tx.catalogue, described, answers_of(upload_target.draft or ""))
     elif conditional_documents.has_conditions(item):
         item = conditional_documents.resolve(item, answers_of(upload_target.draft or ""))
-    return documents_view(item, files)
+    return documents_view(item, files, waived=list_waived(item, upload_target.applicant))
 
 
 def _require_case(tx: Transaction, number: object) -> Case:

@@ -23,13 +23,13 @@ def documents_view(
     seen: Collection[str] = (),
     fetched: Collection[str] = (),
     *,
-    is_identified: bool = False,
+    waived: Collection[str] = (),
     member: str | None = None,
 ) -> DocumentsView:
     """Return the documents of an application: each one with its files, and the codes of those that are missing.
 
-    `declared` are the declarations that replace documents. Documents in `fetched` are not missing, and neither is the
-    ID card of an applicant who `is_identified`. `member` is the reader, if they act for a company.
+    `declared` are the declarations that replace documents. Those in `fetched` or `waived` are not missing. `member` is
+    the reader, if they act for a company.
 
     In the result, `declarable` has the documents that may still be declared. Documents that staff have `demanded`, or
     whose originals they have `seen`, are not among them.
@@ -37,8 +37,6 @@ def documents_view(
     present = {each.document for each in attachments if each.status in domain.HANDED_IN}
     # the photo that a certificate shows has to be a file
     originals = set(seen) - {printed_in(item)}
-    own_ids = domain.own_ids(item)
-    waived = own_ids if is_identified else []
     lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched, waived))
     settled = present.union(demanded, seen, fetched, waived, (each.document for each in declared))
     document_views: list[DocumentView] = [
@@ -62,8 +60,8 @@ def documents_view(
         "seen": sorted(seen),
         "fetched": sorted(fetched),
     }
-    if own_ids:
-        view["waived"] = waived
+    if waived or any(Document.of(document).is_own_id for document in item.get("documents", ())):
+        view["waived"] = list(waived)
     return view
 
 

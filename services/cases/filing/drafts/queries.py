@@ -18,6 +18,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations.domain import described
 from services.cases.documents.evidence import domain, fetchable_documents
 from services.cases.documents.evidence.views import fetched_in
@@ -85,7 +86,9 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
             description,
             files,
             fetched=fetched_in(registry_documents),
-            is_identified=is_identified(tx, item, answers, draft.sources),
+            waived=list_waived(
+                description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources)
+            ),
         ),
         "faults": validation.errors_in(answers, item.validator),
         "registers": registry_documents,

@@ -15,6 +15,7 @@ from services.cases.core.store import load_resolved
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.attachments import commands as attachments
+from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.domain import Source
@@ -68,6 +69,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])
     fetched_codes |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
+    fetched_codes.update(list_waived(description, filing.applicant))
     attachments.require_documents(
         tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes, joint=number
     )

@@ -31,12 +31,14 @@ class OpeningEntrypoints(CasesBase):
         states = ("open",) if not online else ("guide", "no-documents") if code else ("guide",)
         codes = [row["code"] for row in rows if row["state"] in states]
         try:
-            changed = commands.set_online(self.database, codes[:BATCH_SIZE], self.actor.subject, _yield, online=online)
+            changed = commands.set_online(
+                self.database, codes[:BATCH_SIZE], self.actor.subject, let_others_run, online=online
+            )
         except BrokenCatalogue as broken:
             raise InvalidInput([field_error("/code", "known", [each.item for each in broken.errors])]) from broken
         return {"codes": changed, "left": len(codes[BATCH_SIZE:])}
 
 
-def _yield(_done: int, _total: int) -> None:
+def let_others_run(_done: int, _total: int) -> None:
     """Let other requests run after each item, because Nameko runs one greenlet at a time."""
     time.sleep(0)

@@ -10,6 +10,7 @@ from services.cases.catalogue import backward_compatibility
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
@@ -38,7 +39,7 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
     # the catalogue in memory may be a moment behind
     published = {code: tx.item(code, version) for code, version in catalogue_store.list_published(tx.session)}
     sources = [each.source for each in drafts]
-    found = problems_across(sources, [each.description for each in published.values()])
+    found = problems_across(sources, [each.description for each in published.values()], link_store.load(tx.session))
     problems = [each for of_source in found.values() for each in of_source]
     if has_errors(problems):
         return None, problems

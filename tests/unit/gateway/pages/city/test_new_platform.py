@@ -13,6 +13,7 @@ SITE = {name: named("云溪") for name in ("name", "privacy_controller", "privac
 CATALOGUE = {
     "online": {"civil-affairs": 2},
     "of_demo": [],
+    "materials_to_link": 0,
     "verified_identity": "optional",
     "can_choose_identity": True,
 }
@@ -44,7 +45,8 @@ def open_steps(html):
         ("directory", {"directory": {"departments": []}}, "Download the workbook"),
         ("staff", {"staff": {"officers": {}}}, "There is no officer"),
         ("email", {"staff": {"email_confirmed_at": None}}, "Send a test email"),
-        ("services", {"catalogue": {"online": {}}}, "press “New service”"),
+        ("services links", {"catalogue": {"online": {}}}, "press “New service”"),
+        ("links", {"catalogue": {"materials_to_link": 3}}, "Materials that wait: 3"),
         ("services", {"catalogue": {"of_demo": ["elderly-card"]}}, "onehall catalogue withdraw --demo"),
         ("identity", {"catalogue": {"verified_identity": None}}, "Save the choice"),
         ("identity", {"catalogue": {"verified_identity": None, "can_choose_identity": False}}, "upgrade finish"),
@@ -54,7 +56,8 @@ def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, messa
     _, gateway = operator(**state)
     assert gateway.get("/operator/").headers["location"] == "/operator/checklist"
     html = gateway.get("/operator/checklist", headers=PAGE).text
-    assert (open_steps(html), message in html, "5 of 6 steps" in html) == ([step], True, True)
+    steps = step.split()
+    assert (open_steps(html), message in html, f"{7 - len(steps)} of 7 steps" in html) == (steps, True, True)
 
 
 @pytest.mark.parametrize(

@@ -91,6 +91,7 @@ def test_the_api_describes_every_part_of_an_item() -> None:
         "part_of",
         "withdrawn",
         "needs_verified_identity",
+        "unprovided",
     }
     documents = schema["documents"]["items"]["properties"]
     assert {*described["ItemDocument"]["properties"]} == {

@@ -1,0 +1,144 @@
+"""The pages on which operators and supervisors say which document a material is, and whose."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass
+from typing import Annotated, Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter, Depends, HTTPException
+from starlette.responses import RedirectResponse, Response
+
+from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.questions.form import HOLDERS
+from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
+
+HERE: Final = "/department/document-links"
+router = APIRouter(prefix=HERE)
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """The part of the list to which people return after each decision."""
+
+    tab: LinkState
+    q: str
+    number: int
+
+    def url(self, path: str = "", **changes: str | int) -> str:
+        query = {"tab": self.tab, "q": self.q, "page": self.number} | changes
+        return f"{HERE}{path}?{urlencode({name: value for name, value in query.items() if value != ''})}"
+
+
+async def _read_position(tab: LinkState = "sure", q: SearchText = "", number: PageNumber = 1) -> Position:
+    return Position(tab, q, number)
+
+
+At = Annotated[Position, Depends(_read_position)]
+
+
+@router.get("")
+async def list_document_links(page: ThisPage, at: At, saved: bool = False, count: Count = 0) -> Response:
+    return await _show_list(page, at, notice=page.translate("links.saved", count=count) if saved else "")
+
+
+@router.post("")
+async def confirm_document_links(page: ThisPage, at: At) -> Response:
+    posted = await page.form()
+    _ = page.signed_in
+    try:
+        if rows := posted.getlist("row"):
+            await page.call(cases.confirm_document_links, [str(row) for row in rows])
+        elif row := text_in(posted, "take_back"):
+            await page.call(cases.take_back_document_link, row)
+        elif "publish" not in posted:
+            return await _show_list(page, at, 422, page.translate("links.choose-row"))
+    except NotFound:
+        return await _show_list(page, at, 409, page.translate("links.changed"))
+    except ActionNotAllowed:
+        return await _show_list(page, at, 409)
+    return await _publish(page, at)
+
+
+@router.get("/edit")
+async def edit_document_link(page: ThisPage, at: At, row: SearchText = "") -> Response:
+    return await _show_row(page, at, row, {}, {})
+
+
+@router.post("/edit")
+async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Response:
+    posted = await page.form()
+    _ = page.signed_in
+    types = [str(code) for code in posted.getlist("types") if code]
+    new_type = text_in(posted, "new_type")
+    item = text_in(posted, "item")
+    holder = next((known for known in HOLDERS if known == text_in(posted, "holder")), None)
+    typed = {"types": types, "new_type": new_type, "holder": holder, "item": item}
+    try:
+        if "no_link" in posted:
+            await page.call(cases.save_document_link, row, [], "other", "", item)
+        elif not types and not new_type:
+            return await _show_row(page, at, row, typed, {"types": page.translate("links.choose-type")})
+        elif holder is None:
+            return await _show_row(page, at, row, typed, {"holder": page.translate("links.choose-holder")})
+        else:
+            await page.call(cases.save_document_link, row, types, holder, new_type, item)
+    except InvalidInput as invalid:
+        if invalid.faults[0]["pointer"] != "/new_type":
+            raise HTTPException(400) from invalid
+        return await _show_row(
+            page, at, row, typed, {"new_type": page.translate("links.bad-name", limit=MAX_TYPE_NAME)}
+        )
+    except NotFound:
+        return await _show_list(page, at, 409, page.translate("links.changed"))
+    except ActionNotAllowed:
+        return await _show_list(page, at, 409)
+    return await _publish(page, at)
+
+
+async def _publish(page: Page, at: Position) -> Response:
+    """Publish batches for as long as a proxy waits. The list offers to go on with the rest."""
+    deadline = time.monotonic() + MAX_SECONDS
+    count = 0
+    refused: list[str] = []
+    while True:
+        batch = await page.call(cases.publish_document_links, refused)
+        count += batch["published"]
+        refused += batch["refused"]
+        if not batch["left"] or time.monotonic() > deadline:
+            break
+    if refused:
+        return await _show_list(page, at, 409, page.translate("links.refused", codes=", ".join(refused)))
+    return RedirectResponse(at.url(saved=1, count=count), 303)
+
+
+async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:
+    found = await page.call(cases.list_document_links, at.tab, at.q, at.number)
+    return page.render(
+        "department/document_links.html", status, found=found, at=at, tabs=LINK_STATES, fault=fault, saved=notice
+    )
+
+
+async def _show_row(page: Page, at: Position, row: str, typed: dict[str, Any], faults: dict[str, str]) -> Response:
+    try:
+        found = await page.call(cases.get_document_link, row)
+    except NotFound:
+        return await _show_list(page, at, 409, page.translate("links.changed"))
+    shown: dict[str, Any] = {**found["row"], "item": ""}
+    if not shown["types"] and not shown["new_type"]:
+        shown["holder"] = None
+    return page.render(
+        "department/document_link.html",
+        422 if faults else 200,
+        row=shown | typed,
+        at=at,
+        faults=faults,
+        types=[(code, page.translate.pick(name)) for code, name in found["types"].items()],
+        holders=[(holder, page.translate.word("document-holder", holder)) for holder in HOLDERS],
+        services=[(service["code"], service["name"]) for service in found["row"]["services"]],
+    )

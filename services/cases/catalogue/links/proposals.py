@@ -1,0 +1,135 @@
+"""Proposes the link of a material from its name. This module uses no database.
+
+A wrong link is worse than none. So a proposal is sure only if every word of the name is understood.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from typing import Final
+
+from onehall.contracts.questions.form import ID_CARD, Holder
+from services.cases.catalogue.document_kinds import DocumentType
+from services.cases.catalogue.links.model import Link, normalize
+
+_MAX_NAME: Final = 80
+_PROVINCES: Final = (
+    "(?:河北|山西|辽宁|吉林|黑龙江|江苏|浙江|安徽|福建|江西|山东|河南|湖北|湖南|广东|海南|四川|贵州|云南|陕西|甘肃|青海)省"
+    "|(?:北京|天津|上海|重庆)市|(?:内蒙古|广西壮族|西藏|宁夏回族|新疆维吾尔)自治区"
+)
+_COPY: Final = "原件|复印件|扫描件|电子[版件]|正[、和及]?副本|正本|副本|正反两?面|加盖(?:单位)?公章|各?[一二两123]份"
+_NOISE: Final = re.compile(
+    rf"(?:及其)?(?:{_COPY})(?:[及和或与、,/]?(?:{_COPY}))*|中华人民共和国|{_PROVINCES}|有效期内的?|(?:合法)?有效的?|第?二代"
+    r"|^(?:扫描)?(?:提[供交]|出示|上传|交验)|加载统一社会信用代码的|^[获取]得的"
+)
+_HOLDERS: Final[dict[Holder, str]] = {
+    "applicant": "(?:申[请领办报]|参保|纳税|缴[存费]|借款)(?:人员?|单位|企业)(?:本人)?"
+    "|工伤(?:人员|职工|本人)|考生|本人|个人|本?(?:企业|单位|公司)",
+    "agent": "(?:委托)?(?:经办|代[办理缴领])人员?|[被受]委?托人",
+    "representative": "(?:申请)?(?:企业|单位|公司)?(?:法定代表人|法人代表)",
+    "spouse": "(?:申请人|借款人)?的?配偶",
+    "other": "(?:法定)?(?:监护人|继承人)|[父母]亲|子女|供养亲属|死者|被申请人",
+}
+_ANOTHER_PARTY: Final = re.compile("(?:人|员|方|者|属|父母|单位|机构|企业|公司|股东|职工)的?$")
+_OTHER_DOCUMENT: Final = re.compile(
+    "外国|外籍|境外|定居国|香港|澳门|台湾|港澳|军|临时|手持|其他|后的?|双方|全体|所有(?!人)|国际"
+)
+"""Words before a type's name that make it another document, a newer one, or several."""
+_PREVIOUS: Final = re.compile("^(?:原|旧的?|所?持有?的?|交回)")
+_OR: Final = re.compile("或者?|/")
+_AND: Final = re.compile("[及和与、,;+]")
+_CONDITION: Final = re.compile(
+    "^(?:(?![及和与、;()]|配偶|子女|父母|亲属|委托|代[办理]|变更|外[国籍]|军|港|台).)*?(?:的|华侨),?还?[需须应]?当?(?:提[供交]|交验|出示)"
+)
+"""Matches a clause that says which applicants hand the document in, and names nobody else."""
+_EXAMPLE_OF_IDENTITY: Final = re.compile("等(?:申请人)?身份(?:证明(?:文件|材料)?|证件)$")
+_PLAIN_REMARK: Final = re.compile(r"\((?:(?:[换补][发领办]|如有|[核查]验|\w{2,3}市|\d)[、/,]?)*\)|(?<=办人)\(代理人\)")
+_REMARK: Final = re.compile(r"\([^()]*\)|等\w*证件$|等$")
+_VAGUE_LICENCE: Final = re.compile(r"[人员方各该拟新已]|单位|相[关应]|有关|前置|^(?:安全生产|\w{1,3})(?:许可|执业)证")
+"""Matches a holder's word, or a name of several types: a mine's 安全生产许可证 is not that of a chemical plant."""
+_LICENCE: Final = re.compile(r"(?:(?![的证])[一-鿿]){2,14}(?:许可证|[登注][记册]证|执业证|资格证|合格证|养殖证)书?")
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    link: Link
+    is_sure: bool = False
+    new_type: str = ""
+    """The name of a licence that is no type yet. The link then has no types."""
+
+
+class Proposer:
+    def __init__(self, types: Iterable[DocumentType]) -> None:
+        self._types: dict[str, DocumentType] = {}
+        for known in types:
+            for spelling in (normalize(known.name["zh-Hans"]), *known.spellings):
+                self._types.setdefault(spelling, known)
+                self._types.setdefault(re.sub("证书$", "证", spelling), known)
+        # the leftmost match that reaches the end is the longest, and a Chinese name ends with what it names
+        self._head = re.compile(f"(?:{'|'.join(map(re.escape, self._types))})$")
+
+    def propose(self, name: str) -> Proposal | None:
+        if len(name) > _MAX_NAME:
+            return None
+        text = _NOISE.sub("", _CONDITION.sub("", normalize(name)))
+        text = _EXAMPLE_OF_IDENTITY.sub("或身份证", _PLAIN_REMARK.sub("", text))
+        remarks = "".join(_REMARK.findall(text))
+        text = _REMARK.sub("", text)
+        # in "A、B或C" the comma may mean "or", too
+        text, commas = re.subn("、(?=[^及和与]*或)", "或", text)
+        if _AND.search(text) or _OTHER_DOCUMENT.search(remarks) or "含" in remarks:
+            return None
+        proposal = self._read_alternatives(text) or _propose_type(text)
+        if proposal and (remarks or commas):
+            return replace(proposal, is_sure=False)
+        return proposal
+
+    def _read_alternatives(self, text: str) -> Proposal | None:
+        alternatives = [self._read(part) for part in _OR.split(text)]
+        known = [proposal for proposal in alternatives if proposal]
+        if not known:
+            return None
+        # a holder is named once, before the first alternative
+        holder = known[0].link.holder
+        if any(proposal.link.holder not in (holder, "applicant") for proposal in known):
+            return None
+        types = dict.fromkeys(code for proposal in known for code in proposal.link.types)
+        return Proposal(Link(tuple(types), holder), all(proposal and proposal.is_sure for proposal in alternatives))
+
+    def _read(self, text: str) -> Proposal | None:
+        """Read one alternative: a type's name, and the words before it."""
+        head = self._head.search(text)
+        if head is None:
+            return None
+        found = self._types[head[0]]
+        before = text[: head.start()].removesuffix("居民").removesuffix("的")
+        types = (found.code,)
+        if _OTHER_DOCUMENT.search(before):
+            return None
+        if not before or (_PREVIOUS.fullmatch(before) and found.code != ID_CARD):
+            if found.held_by == "child":
+                return Proposal(Link(types, "other"))
+            return Proposal(Link(types, "applicant"), is_sure=True)
+        for holder, words in _HOLDERS.items():
+            if re.fullmatch(words, before):
+                if found.held_by == "person" and before.endswith(("单位", "企业", "公司")):
+                    return None
+                # 法定代表人身份证明 is usually the company's letter
+                is_letter = holder == "representative" and "证明" in head[0]
+                return Proposal(Link(types, holder), is_sure=not is_letter)
+        if before == "法人" and found.held_by == "person":
+            return Proposal(Link(types, "representative"))
+        if _ANOTHER_PARTY.search(before):
+            return Proposal(Link(types, "other"))
+        # 居民身份证 would be waived on a guess
+        return Proposal(Link(types, "other" if found.code == ID_CARD or found.held_by == "child" else "applicant"))
+
+
+def _propose_type(text: str) -> Proposal | None:
+    text = _PREVIOUS.sub("", text)
+    if not _LICENCE.fullmatch(text) or _OR.search(text) or _OTHER_DOCUMENT.search(text):
+        return None
+    is_sure = text.endswith(("许可证", "执业证")) and not _VAGUE_LICENCE.search(text)
+    return Proposal(Link((), "applicant"), is_sure, text)

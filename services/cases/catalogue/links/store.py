@@ -1,0 +1,61 @@
+"""The tables of links and of a city's own document types."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from services.cases.catalogue.document_kinds import DocumentType
+from services.cases.catalogue.links.model import Link, Links, Target
+
+_LOAD: Final = text(
+    """
+    SELECT (SELECT json_agg(json_build_array(name, item, types, holder)) FROM document_links) AS links,
+        (SELECT jsonb_object_agg(code, name) FROM document_types) AS types
+    """
+)
+_ADD_TYPES: Final = text(
+    "INSERT INTO document_types SELECT key, value FROM jsonb_each(CAST(:names AS jsonb)) ON CONFLICT DO NOTHING"
+)
+_SAVE: Final = text(
+    """
+    WITH changes AS (
+        SELECT * FROM json_to_recordset(CAST(:rows AS json)) AS change(name text, item text, types text[], holder text)
+    ), taken_back AS (
+        DELETE FROM document_links WHERE (name, item) IN (SELECT name, item FROM changes WHERE types IS NULL)
+    )
+    INSERT INTO document_links (name, item, types, holder, confirmed_by, confirmed_at)
+    SELECT name, item, types, holder, :author, :at FROM changes WHERE types IS NOT NULL
+    ON CONFLICT (name, item) DO UPDATE
+    SET types = excluded.types, holder = excluded.holder, confirmed_by = :author, confirmed_at = :at
+    """
+)
+
+
+def load(session: Session) -> Links:
+    row = session.execute(_LOAD).one()
+    return Links(
+        {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
+        {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
+    )
+
+
+def add_types(session: Session, types: Iterable[DocumentType]) -> None:
+    """A type is never renamed or removed, because published versions of items repeat it in their `papers`."""
+    session.execute(_ADD_TYPES, {"names": json.dumps({new.code: new.name for new in types})})
+
+
+def save(session: Session, changes: Mapping[Target, Link | None], author: str, at: datetime) -> None:
+    """`None` takes a link back."""
+    rows = []
+    for target, link in changes.items():
+        row = target._asdict()
+        if link:
+            row |= {"types": link.types, "holder": link.holder}
+        rows.append(row)
+    session.execute(_SAVE, {"rows": json.dumps(rows), "author": author, "at": at})

@@ -1,0 +1,51 @@
+"""What people decide on the page of links. A supervisor's decision is stored for each of their own items, so that it
+changes nothing for other departments and districts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.questions.form import Holder
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.links.model import Link, Target
+from services.cases.core.transaction import Transaction
+from services.cases.item_editing.linking import queries
+from services.cases.item_editing.linking.commands import Decision, save_links
+from services.cases.item_editing.linking.rows import Row
+
+
+def confirm_links(tx: Transaction, ids: Sequence[str]) -> None:
+    decisions = [Decision(_list_targets(tx, row), row.link, [row.new_type]) for row in _lock_rows(tx, ids)]
+    save_links(tx.session, decisions, tx.actor.subject)
+
+
+def save_link(
+    tx: Transaction, row_id: str, types: Sequence[str], holder: Holder, new_type: str = "", item: str = ""
+) -> None:
+    """With an `item`, the link is an exception for the services that have its name."""
+    (row,) = _lock_rows(tx, [row_id])
+    targets = _list_targets(tx, row)
+    if item:
+        names = {material.service.item: material.service_name for material in row.materials}
+        if item not in names:
+            raise NotFound("item", item[:64])
+        targets = [Target(row.name, code) for code, name in names.items() if name == names[item]]
+    save_links(tx.session, [Decision(targets, Link(tuple(types), holder), [new_type])], tx.actor.subject)
+
+
+def take_back_link(tx: Transaction, row_id: str) -> None:
+    (row,) = _lock_rows(tx, [row_id])
+    if not row.is_exception and not queries.decides_for_city(tx.actor):
+        raise NotPermitted("link_documents")
+    save_links(tx.session, [Decision(row.targets, None)], tx.actor.subject)
+
+
+def _lock_rows(tx: Transaction, ids: Sequence[str]) -> list[Row]:
+    queries.require_may_link(tx.actor)
+    catalogue_store.lock(tx.session)
+    return queries.require_rows(tx, ids)
+
+
+def _list_targets(tx: Transaction, row: Row) -> list[Target]:
+    return row.targets if queries.decides_for_city(tx.actor) else row.item_targets

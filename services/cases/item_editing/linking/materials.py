@@ -1,0 +1,83 @@
+"""Lists the published materials whose sources leave their type open."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.domain.document_name_detection import is_linkable, material_name
+from onehall.contracts.questions import Document
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.links.model import Link, Links, ServiceContext
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.document_compiler import in_long_form, is_own_id
+from services.cases.catalogue.source.translations import in_all_languages
+
+# most of a source is the guide's prose, which stays in the database
+_SOURCES: Final = text(
+    """
+    SELECT v.code, to_json(written) AS source,
+        jsonb_path_query_array(content, '$.documents[*] ? (exists(@.holder) || exists(@.is_own_id))') AS typed
+    FROM published_items JOIN item_versions v USING (code, version), json_to_record(source) AS written(
+        code json, name json, main_item json, department json, region json, regions json, audience json,
+        situations json, documents json
+    )
+    WHERE CASE WHEN coalesce(written.documents, written.regions) IS NOT NULL THEN NOT content ? 'withdrawn' END
+    ORDER BY v.code
+    """
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Material:
+    name: str
+    is_required: bool
+    service: ServiceContext
+    service_name: str
+    department: str
+    region: str
+    published: Document | None
+    """The published document, if it has a holder or counts as the applicant's ID card."""
+
+    def is_outdated(self, links: Links) -> bool:
+        link = links.find(self.name, self.service)
+        is_waived = is_own_id(self.name, link, self.service)
+        if self.published and self.published.holder:
+            return link != Link(self.published.proofs, self.published.holder)
+        return bool(link and link.types) or is_waived != (self.published is not None)
+
+
+def load_materials(session: Session) -> list[Material]:
+    materials: list[Material] = []
+    for row in sliced(session.execute(_SOURCES).all()):
+        source = {key: value for key, value in row.source.items() if value is not None}
+        published = {document.code: document for document in map(Document.of, row.typed)}
+        materials += list_materials(split_by_region(source).get(row.code, {}), published)
+    return materials
+
+
+def list_materials(source: Mapping[str, Any], published: Mapping[str, Document]) -> Iterator[Material]:
+    if not isinstance(source.get("documents"), dict):
+        return
+    service = ServiceContext.of(source)
+    for code, short in source["documents"].items():
+        written = in_long_form(short)
+        if is_linkable(written):
+            yield Material(
+                name=in_all_languages(written["name"])["zh-Hans"],
+                is_required=not written.get("optional"),
+                service=service,
+                service_name=material_name(dict(source)),
+                department=source["department"],
+                region=str(source["region"]),
+                published=published.get(code),
+            )
+
+
+def list_outdated_items(materials: Iterable[Material], links: Links) -> list[str]:
+    """Return the items that were compiled with other links than these."""
+    return sorted({material.service.item for material in sliced(materials) if material.is_outdated(links)})

@@ -1,0 +1,29 @@
+"""The entrypoints of the page of links."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from chassis.runtime.rpc import rpc
+from onehall.contracts.responses.document_links import LinksPublished
+from services.cases.catalogue.links import store
+from services.cases.core.base import CasesBase, rpc_in_transaction
+from services.cases.item_editing.linking import commands, decisions, queries
+from services.cases.item_editing.linking.materials import list_outdated_items
+from services.cases.item_editing.opening.service import let_others_run
+
+
+class LinkingEntrypoints(CasesBase):
+    list_document_links = rpc_in_transaction(queries.list_links)
+    get_document_link = rpc_in_transaction(queries.get_link)
+    confirm_document_links = rpc_in_transaction(decisions.confirm_links)
+    save_document_link = rpc_in_transaction(decisions.save_link)
+    take_back_document_link = rpc_in_transaction(decisions.take_back_link)
+
+    @rpc
+    def publish_document_links(self, refused: Sequence[str] = ()) -> LinksPublished:
+        """Publish the next batch of the actor's outdated items, without those that earlier batches have `refused`."""
+        with self.transaction() as tx:
+            outdated = list_outdated_items(queries.load_own_materials(tx), store.load(tx.session))
+            codes = commands.order_for_batches(tx.session, [code for code in outdated if code not in refused])
+        return commands.publish_batch(self.database, codes, let_others_run)

@@ -1,0 +1,214 @@
+"""People confirm links on the real pages and with the command, and applicants upload less."""
+
+import json
+import uuid
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import feature_gates
+from chassis.util import clock
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from services.cases.catalogue import cache
+from services.cases.catalogue.links import model
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
+from services.cases.item_editing.linking import commands
+from tests.support.cases.city import Replica
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
+from tests.support.servers.command_line import call_command
+
+OPERATOR = Actor("olga", "web", roles=("operator",))
+SUPERVISOR = Actor("sue", "web", roles=("officer", "supervisor"), department="agriculture")
+COMPANY = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act="bob", acr=2)
+PERSON = Actor("ann", "web", scopes=("cases",), acr=2)
+
+
+def guide(code, name, *materials, department="agriculture"):
+    source = {"code": code, "name": name, "department": department, "region": "511602", "audience": "any"}
+    documents = {f"m-{number}": material for number, material in enumerate(materials)}
+    return source | {"generated": True, "promised_days": 3, "statutory_days": 9, "documents": documents}
+
+
+GUIDES = [
+    guide("pond", "养殖证核发", "营业执照副本"),
+    guide("stall", "摊位登记", "营业执照副本", department="commerce"),
+    guide("boat", "渔船登记", "居民身份证", "渔业捕捞许可证", "=船照"),
+    guide("funeral", "丧葬补助申领", "居民身份证"),
+]
+
+
+class City:
+    def __init__(self, database):
+        self.database = database
+        self.replica = Replica(database, base_url="http://localhost:8000")
+        self.pages = staff_client(self.replica, None, ("operator",))
+
+    def apply(self, plan):
+        with self.database.transaction() as session:
+            return publishing.apply(session, plan, clock.now()).codes
+
+    def call(self, actor, method, *arguments, **options):
+        self.replica.call("refresh_catalogue")
+        return self.replica.call(method, *arguments, actor=actor, **options)
+
+    def document(self, code, index=0):
+        return self.call(PERSON, "get_item", code)["documents"][index]
+
+    def row(self, state, name, actor=OPERATOR):
+        (group,) = self.call(actor, "list_document_links", state, name)["groups"]
+        (row,) = group["rows"]
+        return row["id"]
+
+    def post(self, path, fields):
+        return self.pages.post(f"/department/document-links{path}", data=fields, headers=HEADERS)
+
+    def run(self, *arguments):
+        environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
+        return call_command(environment, "catalogue", "links", *arguments)
+
+    def file(self, actor, code, method="submit_case"):
+        return self.call(actor, method, code, self.call(actor, "get_item", code)["example"], documents=[])["number"]
+
+
+@pytest.fixture(scope="module")
+def imported(cases_database):
+    city = City(cases_database)
+    city.apply(publishing.plan_import(cases_database, GUIDES))
+    city.apply(publishing.plan_opening(cases_database, [source["code"] for source in GUIDES], online=True))
+    return city
+
+
+@pytest.fixture
+def city(imported):
+    with imported.database.transaction() as session:
+        session.execute(text("DELETE FROM document_links"))
+    commands.publish_all(imported.database)
+    return imported
+
+
+def test_one_press_spares_a_company_its_licence_until_the_link_is_taken_back(city, monkeypatch):
+    monkeypatch.setattr(commands, "BATCH_SIZE", 1)
+    page = city.pages.get("/department/document-links").text
+    assert "2 个事项中的 2 份材料" in page
+    ticked = PageForm(page, "group-company-licence").fields
+    assert "count=2" in city.post("", ticked).headers["location"]
+    assert city.post("", ticked).status_code == 409
+
+    number = city.file(COMPANY, "pond")
+    draft = str(uuid.uuid4())
+    city.call(COMPANY, "save_draft", draft, "pond", {}, 0)
+    assert city.call(COMPANY, "get_draft", draft)["documents"]["missing"] == []
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        city.file(PERSON, "pond")
+
+    city.post("", {"take_back": city.row("confirmed", "营业执照")})
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        city.file(COMPANY, "pond")
+    assert city.call(COMPANY, "list_documents", {"number": number})["missing"] == []
+    assert "由企业账号申报" in staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
+
+
+def test_imports_keep_links_also_if_they_were_planned_before(city):
+    planned = publishing.plan_import(city.database, [guide("net", "渔网登记", "渔业捕捞许可证")])
+    assert city.call(OPERATOR, "get_catalogue_readiness")["materials_to_link"] == 4
+    assert city.run("--confirm-sure")[0] == 0
+    city.apply(planned)
+    assert city.document("net")["proofs"] == city.document("boat", 1)["proofs"]
+    assert city.call(OPERATOR, "get_catalogue_readiness")["materials_to_link"] == 0
+    assert not city.apply(publishing.plan_import(city.database, GUIDES))
+    assert city.apply(publishing.plan_import(city.database, [GUIDES[0] | {"promised_days": 2}])) == ["pond"]
+    assert city.document("pond")["holder"] == "applicant"
+
+
+def test_a_service_about_a_death_is_decided_by_itself(city):
+    city.run("--confirm-sure")
+    assert "is_own_id" not in city.document("funeral")
+    path = f"/edit?row={city.row('unsure', '身份证')}"
+    fields = PageForm(city.pages.get(f"/department/document-links{path}").text, "link").fields
+    for wrong in ({"new_type": "证"}, {"holder": "cat"}, {"types": ""}):
+        assert city.post(path, fields | wrong).status_code == 422
+    city.post(path, fields | {"holder": "other"})
+    assert [city.document(code)["holder"] for code in ("funeral", "boat")] == ["other", "applicant"]
+
+
+def test_a_card_that_release_0_5_has_wrongly_waived_is_asked_for_again(city, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(model, "is_about_others", lambda _: False)
+        commands.publish_all(city.database)
+    assert city.document("funeral")["is_own_id"]
+    assert "1 services updated" in city.run("--publish")[1]
+    assert "is_own_id" not in city.document("funeral")
+
+
+def test_a_supervisor_decides_only_for_their_own_services(city):
+    row = city.row("sure", "营业执照", SUPERVISOR)
+    editor = Actor("eve", "web", roles=("officer", "editor"), department="agriculture")
+    for actor in (PERSON, editor):
+        for request in (
+            ("list_document_links", "sure"),
+            ("confirm_document_links", [row]),
+            ("publish_document_links",),
+        ):
+            with pytest.raises(NotPermitted):
+                city.call(actor, *request)
+    with pytest.raises(NotFound):
+        city.call(SUPERVISOR, "save_document_link", row, [], "other", "", "stall")
+    city.call(SUPERVISOR, "confirm_document_links", [row])
+    assert "还有 1 个事项" in city.pages.get("/department/document-links").text
+    city.post("", {"publish": "1"})
+    assert [city.document(code).get("holder") for code in ("pond", "stall")] == ["applicant", None]
+    city.run("--confirm-sure")
+    with pytest.raises(NotPermitted):
+        city.call(SUPERVISOR, "take_back_document_link", city.row("confirmed", "身份证", SUPERVISOR))
+
+
+def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
+    sheet = tmp_path / "links.csv"
+    printed = city.run()[1].replace("营业执照,申请人,", "营业执照,申请人,是")
+    sheet.write_text(printed.replace("'=船照,,,", "'=船照,渔船证书,配偶,是"))
+    status, _, errors = city.run(str(sheet))
+    assert status
+    assert "there is no type 渔船证书" in errors
+    assert "holder" not in city.document("pond")
+    assert "3 services updated" in city.run(str(sheet), "--add-type", "渔船证书")[1]
+    listed = {entry["names"][0]: entry for entry in json.loads(city.run("--json")[1])}
+    assert (listed["=船照"]["types"], listed["=船照"]["holder"]) == (["渔船证书"], "spouse")
+    assert [entry["is_sure"] for entry in (listed["居民身份证"], *listed["居民身份证"]["exceptions"])] == [True, False]
+
+
+def test_links_wait_for_the_end_of_an_upgrade(city, monkeypatch):
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    assert "upgrade finish" in city.run("--confirm-sure")[2]
+    assert "upgrade finish" in city.post("", {"row": city.row("sure", "营业执照")}).text
+    assert "confirmed" not in city.call(OPERATOR, "list_document_links", "sure")["counts"]
+
+
+def test_an_editor_sees_the_link_and_can_name_another_holder(city):
+    city.run("--confirm-sure")
+    editor = staff_client(city.replica, "agriculture")
+    url = "/department/items/boat/documents?open=document-m-1"
+    page = editor.get(url).text
+    assert "按材料关联：渔业捕捞许可证" in page
+    assert "其他部门提供" not in page
+    editor.post(url, data=PageForm(page, "editor").fields | {"document-m-1.holder": "spouse"}, headers=HEADERS)
+    draft = city.call(SUPERVISOR, "get_item_draft", "boat")
+    written = draft["source"]["documents"]["m-1"]
+    assert (written["holder"], written["proofs"]) == ("spouse", city.document("boat", 1)["proofs"])
+    assert city.call(SUPERVISOR, "review_item_draft", "boat", "submit", draft["revision"]) == "submitted"
+
+
+def test_a_bundle_waives_the_licence_only_where_each_part_does(city, tmp_path):
+    path = tmp_path / "farm.yaml"
+    bundle = {"code": "farm", "name": "开渔场", "department": "agriculture", "region": "511602", "audience": "any"}
+    path.write_text(json.dumps(bundle | {"summary": "一次办好", "parts": [{"item": "pond"}, {"item": "stall"}]}))
+    with city.database.transaction() as session:
+        report = check_files([path], [item.description for item in cache.load(session).all()])
+    city.apply(publishing.plan_files(city.database, report.files))
+    city.run("--confirm-sure")
+    number = city.file(COMPANY, "farm", "submit_joint_case")
+    assert city.call(COMPANY, "list_documents", {"joint": number})["missing"] == []
+    assert city.post(f"/edit?row={city.row('confirmed', '营业执照')}", {"no_link": "1", "item": "stall"}).is_redirect
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        city.file(COMPANY, "farm", "submit_joint_case")
