@@ -33,3 +33,14 @@ def test_pattern_error_falls_back_to_the_hint_without_an_example() -> None:
     error = validation.field_error(f"/form/{name}", "pattern", "")
     (field,) = FilledForm.filled(without, {name: "?"}, CATALOGUES["en"]).with_errors([error]).wrong_fields
     assert "One letter and nine digits" in field.fault
+
+
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [("address", "Fill this in."), ("delivery", "Choose an answer."), ("id_document", "Choose an answer.")],
+)
+def test_a_missing_answer_says_whether_to_type_or_to_choose(name: str, message: str) -> None:
+    item = shipped().get("elderly-card").description
+    error = validation.field_error(f"/form/{name}", "required", "")
+    (field,) = FilledForm.filled(item, {}, CATALOGUES["en"]).with_errors([error]).wrong_fields
+    assert field.fault == message
