@@ -39,7 +39,7 @@ def replacements(colour: str) -> dict[str, str]:
         DEFAULT: colour,
         # a button, also under the mouse, and its edge. Green tags have the colour of the edge, too, and stay green
         "#0b6e75": colour,
-        "#0b5c3e": darker,
+        "#09585e": darker,
         "0 2px 0 #083d29": f"0 2px 0 {darkest}",
         # a link under the mouse
         "#073c40": darkest,
