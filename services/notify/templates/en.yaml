@@ -150,7 +150,7 @@ events:
     body: |
       We are sorry: your application for "{{ item }}" ({{ number }}) has been refused.
 
-      Open your application to read the reasons. You can apply again when you meet the conditions.
+      Open your application to read the reasons, or ask at a counter with your identity card. You can apply again when you meet the conditions.
 
       If you do not agree, you can apply for administrative reconsideration within 60 days, or go to court within six months. The page of your application says more.
 
@@ -453,7 +453,7 @@ events:
     body: |
       We are sorry: we cannot process your application for "{{ item }}" ({{ number }}).
 
-      Open your application to read the reasons. You can apply again when you meet the conditions.
+      Open your application to read the reasons, or ask at a counter with your identity card. You can apply again when you meet the conditions.
 
       If you do not agree, you can apply for administrative reconsideration within 60 days, or go to court within six months. The page of your application says more.
 
@@ -899,7 +899,7 @@ events:
   company.invited:
     subject: "A company has invited you to act for it"
     body: |
-      Open "My companies" to see which company it is, and accept or decline within 14 days.
+      Open "My companies" to accept or decline within 14 days.
   company.representative-replaced:
     subject: "You are no longer the legal representative"
     body: |

@@ -459,6 +459,11 @@ def test_every_form_of_a_members_message_names_the_company(form: Form) -> None:
     assert subject.startswith("Bamboo Ltd") == (form is not Form.NOTICE)
 
 
+@pytest.mark.parametrize("event", ["case.refused", "case.not-accepted"])
+def test_a_letter_says_how_to_learn_the_reasons_without_signing_in(event: str) -> None:
+    assert "at a counter" in render_as(Form.PAPER, Topic(event, "1", "elderly-card"), "en", NAMES, BASE_URL, "").body
+
+
 def test_a_member_who_cannot_sign_in_is_sent_to_the_counter_and_not_to_a_link() -> None:
     topic = Topic("case.refused", "1", "elderly-card", is_without_sign_in=True, company_name="Bamboo Ltd")
     body = render_as(Form.SHORT, topic, "en", NAMES, BASE_URL, "").body
