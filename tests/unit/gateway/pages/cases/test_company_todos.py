@@ -59,6 +59,16 @@ def test_closing_warns_the_representative(role: str) -> None:
     assert ("only legal representative of &lt;好味&gt;餐饮" in page) is (role == "representative")
 
 
+def test_one_warning_names_all_represented_companies() -> None:
+    companies = [MEMBER | {"role": "representative", "name": name} for name in ("Bamboo", "Cedar")]
+    responses = {"identity.get_web_session": web_session() | {"companies": companies}, "identity.get_security": {}}
+    responses |= dict.fromkeys(("cases.get_overview", "cases.list_by_state"), OWN)
+    page = signed_in(responses)[1].get("/account/close", headers=EN).text
+    (warning,) = [line for line in page.splitlines() if "only legal representative" in line]
+    assert "Bamboo" in warning
+    assert "Cedar" in warning
+
+
 def test_a_clerk_sees_first_the_company_for_which_something_waits() -> None:
     rpc, client = counter.serving(**{"cases.get_task_counts": TASKS["counts"]})
     client.get("/hall/visit/")
