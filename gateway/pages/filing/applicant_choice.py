@@ -29,6 +29,15 @@ async def ask_for_whom(page: Page, code: str) -> Response | None:
     )
 
 
+def may_name_employee(page: Page, item: Mapping[str, Any]) -> bool:
+    """Return whether a company's result would name another person whom the member enters instead of themselves."""
+    if not page.actor.is_company:
+        return False
+    facts = {field.get("x-known") for field in item["form"]["properties"].values()}
+    asks_for_handler = item.get("audience") == "organisation" and "company-name" in facts
+    return facts >= {"name", "id-number"} and not asks_for_handler
+
+
 def find_stated_membership(page: Page, item: Mapping[str, Any], answers: Mapping[str, Any]) -> dict[str, Any] | None:
     """Return the company whose code somebody has typed into their own application, if they could apply for it."""
     if page.actor.is_for_another or item.get("audience", "individual") == "individual":

@@ -33,7 +33,7 @@ from gateway.pages.documents.attachments import (
 )
 from gateway.pages.documents.declarations import declarable, declared_in
 from gateway.pages.documents.evidence import consents_in, offers
-from gateway.pages.filing.applicant_choice import find_stated_membership
+from gateway.pages.filing.applicant_choice import find_stated_membership, may_name_employee
 from gateway.pages.filing.autosave import item_of, revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft, origin_query, url_after_row_button
@@ -284,6 +284,7 @@ async def _page(
         item=item,
         is_other_person=bool(other_person),
         own_company=find_stated_membership(page, item, opened.draft["form"]),
+        may_name_employee=may_name_employee(page, item),
         is_renewal=RENEWAL in page.request.query_params,
         draft=opened.draft,
         marks=opened.marks,

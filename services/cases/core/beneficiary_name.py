@@ -96,13 +96,23 @@ def named_view(tx: Transaction, case: Case, form: dict[str, Any], company: Compa
 
 def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
     """Map the numbers of cases to partly masked names, for messages that others may read, too."""
-    items = {case.number: tx.item(case.item, case.item_version) for case in cases}
+    items = {
+        case.number: tx.item(case.item, case.item_version) for case in cases if not _is_named_after_company(tx, case)
+    }
     named_by = {item.code: item.named_by for item in items.values() if item.named_by}
     if not named_by:
         return {}
     numbers = [number for number, item in items.items() if item.named_by]
     rows: Iterable[Any] = _BESIDE.execute(tx.session, {"numbers": numbers, "named_by": json.dumps(named_by)})
     return {row.number: mask_name(row.named, [each for each in row.others if each]) for row in rows if row.named}
+
+
+def _is_named_after_company(tx: Transaction, case: Case) -> bool:
+    """A company's messages have its whole name already."""
+    return is_company(case.applicant) and tx.item(case.item, case.item_version).named_by in (
+        "full_name",
+        "company_name",
+    )
 
 
 _WORDS: Final = re.compile("[ ·•,，]+")

@@ -116,6 +116,19 @@ def test_members_share_a_draft_except_their_personal_answers(first, second):
     assert first.form(draft) == before["form"] | {"remark": "加急"}
 
 
+def test_a_colleagues_renewal_is_about_the_same_employee(first, second, officer):
+    agent = {"name": "李桂芳", "verification": None}
+    first.account |= agent | {"agent": agent, "is_name_confirmed": True}
+    worker = {"full_name": "王铁柱", "id_number": "110101189001010016"}
+    draft = first.begin(**worker)
+    first.upload(draft, "card")
+    number = first(submit_draft, draft)["number"]
+    officer(one_step_decision.act_or_decide, number, "accept_and_approve")
+    later = datetime.now(UTC) + timedelta(days=360)
+    renewal = second(renew_certificate, f"{number}-1", second.account, now=later)["draft"]
+    assert second.form(renewal).items() >= worker.items()
+
+
 def test_a_clerk_continues_a_draft_as_the_member_at_the_counter(first):
     draft = first.begin(home=HOME)
     first.actor = replace(first.actor, channel="hall", act="clerk", visitor=first.actor.act)

@@ -7,12 +7,13 @@ from typing import Any
 
 from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.identity_verification import Person, Status
+from services.cases.catalogue.applicant_facts import OF_AGENT
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.contact_details import find_counter_contact
 from services.cases.core.parties import company_copies
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
-from services.cases.documents.applicant_identity.account_comparison import find_matches
+from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
 from services.cases.documents.applicant_identity.filer import describe_filer, identity_status
 from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.rules.workflow.case import Case
@@ -56,6 +57,14 @@ def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
     filer["identity"] = identity_status(filer)
     record["matches"] += [match for match in _matches(tx, item, answers) if match not in record["matches"]]
     store.save(tx, number, record)
+
+
+def list_confirmed_fields(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> set[str]:
+    """Return the personal answers that were equal to the account of whoever has filed."""
+    record = store.lock(tx, number)
+    matches = record["matches"] if record else []
+    comparable = list_comparable(item.description["form"], answers)
+    return {field for field, fact, answer in comparable if fact in OF_AGENT and [fact, answer] in matches}
 
 
 def lock_identity_status(tx: Transaction, case: Case) -> Status:

@@ -16,7 +16,7 @@ from services.cases.core.parties import store as parties
 from services.cases.core.store import clear_identified
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_differing
-from services.cases.documents.applicant_identity.commands import update_filer
+from services.cases.documents.applicant_identity.commands import list_confirmed_fields, update_filer
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.id_card_waiver import is_about_account
 from services.cases.rules.evidence_comparison import Method, is_same
@@ -55,6 +55,10 @@ def update_mismatches(
     if joint is not None:
         asked = _asked_of_applicant(tx, joint, item.code)
         found = [field for field in found if field in asked]
+    if found and tx.actor.is_company:
+        # a colleague may correct a form that still names the member who has filed it
+        confirmed = list_confirmed_fields(tx, joint or number, item, answers)
+        found = [field for field in found if field not in confirmed]
     _require_own_company(tx, item, answers, found)
     store.save_differing(tx.session, joint or number, item.code, found)
     update_filer(tx, joint or number, item, answers)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Any, Final, TypedDict
+from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.working_days import add_months
 from services.cases.catalogue.result_fields import VALID_UNTIL
@@ -67,6 +67,8 @@ made."""
 class HoldingCompany(TypedDict):
     name: str
     credit_code: str
+    has_beneficiary: NotRequired[bool]
+    """The personal answers are about somebody for whom the company has applied, and not about its member."""
 
 
 @dataclass(frozen=True, slots=True)

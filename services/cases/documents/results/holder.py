@@ -1,6 +1,7 @@
 """Whom a result names. A company's names the company as it is at the decision, and never the member who has filed.
 
-A person's result states the answers, because parents apply for their children.
+It also names an employee for whom the company has applied. A person's result states the answers, because parents
+apply for their children.
 """
 
 from __future__ import annotations
@@ -15,8 +16,10 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity import beneficiary
 from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Content, HoldingCompany, Result
+from services.cases.rules.workflow.case import Case
 
 _OF_COMPANY: Final = (facts.COMPANY_NAME, facts.CREDIT_CODE)
 
@@ -43,29 +46,60 @@ def load_company(tx: Transaction, holder: str) -> HoldingCompany | None:
     return {"name": company.name, "credit_code": company.credit_code}
 
 
+def load_at_decision(tx: Transaction, item: ServiceItem, case: Case) -> HoldingCompany | None:
+    found = cases.load_to_show(tx.session, case.number) if is_company(case.applicant) else None
+    if found is None or found.company is None:
+        return None
+    company: HoldingCompany = {"name": found.company.name, "credit_code": found.company.credit_code}
+    if beneficiary.has_beneficiary(tx, item, found):
+        company["has_beneficiary"] = True
+    return company
+
+
+def has_beneficiary(company: HoldingCompany | None) -> bool:
+    return company is not None and company.get("has_beneficiary", False)
+
+
+def list_agent_fields(item: ServiceItem, *companies: HoldingCompany | None) -> set[str]:
+    """Return the questions that are about the member in all these results."""
+    if any(map(has_beneficiary, companies)):
+        return set()
+    return list_marked(item, facts.OF_AGENT)
+
+
 def restate(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], company: HoldingCompany) -> dict[str, Any]:
     """Return the answers with the company's current name, and without the member's identity."""
-    personal = list_marked(item, facts.OF_AGENT)
+    personal = list_agent_fields(item, company)
     restated = {name: value for name, value in answers.items() if name not in personal}
     names = list_marked(item, [facts.COMPANY_NAME])
     # Version skew with 0.5: it prints only answers, and its document would name nobody.
     if not feature_gates.is_finished(tx.session, "0.6.0"):
-        names |= list_marked(item, [facts.NAME])
+        names |= list_marked(item, [facts.NAME]) & personal
     restated |= dict.fromkeys(names, company["name"])
     return restated | dict.fromkeys(list_marked(item, [facts.CREDIT_CODE]), company["credit_code"])
 
 
-def to_compare(item: ServiceItem, holder: str, fields: Mapping[str, Any]) -> Mapping[str, Any]:
+def to_compare(
+    item: ServiceItem, holder: str, fields: Mapping[str, Any], *companies: HoldingCompany | None
+) -> Mapping[str, Any]:
     """Return the fields by which two results of one holder are compared. A company is the same under a new name, and
-    whichever member has filed."""
+    whichever member has filed. `companies` are those of both results: two beneficiaries are not the same."""
     if not is_company(holder):
         return fields
-    return {**fields, **dict.fromkeys(list_marked(item, facts.OF_AGENT.union(_OF_COMPANY)), holder)}
+    return {**fields, **dict.fromkeys(list_agent_fields(item, *companies) | list_marked(item, _OF_COMPANY), holder)}
 
 
-def is_replaced(item: ServiceItem, holder: str, older: Mapping[str, Any], newer: Mapping[str, Any]) -> bool:
+def is_replaced(
+    item: ServiceItem,
+    holder: str,
+    older: Mapping[str, Any],
+    newer: Mapping[str, Any],
+    *companies: HoldingCompany | None,
+) -> bool:
     replaces_by = item.description.get("result", {}).get("replaces_by", ())
-    return domain.is_renewed(to_compare(item, holder, older), to_compare(item, holder, newer), replaces_by)
+    return domain.is_renewed(
+        to_compare(item, holder, older, *companies), to_compare(item, holder, newer, *companies), replaces_by
+    )
 
 
 def find_company_name(result: Result, content: Content, item: ServiceItem) -> str | None:

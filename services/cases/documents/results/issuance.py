@@ -91,7 +91,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         raise InvalidInput(
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
-    company = holder.load_company(tx, case.applicant)
+    company = holder.load_at_decision(tx, item, case)
     if company:
         answers = holder.restate(tx, item, answers, company)
     stated = domain.stated(declared, answers)
@@ -157,7 +157,6 @@ def _renewed_until(tx: Transaction, case: Case, result: Result, content: Content
     renewal.
     """
     declared = item.description["result"]
-    own = domain.stated(declared, holder.to_compare(item, result.holder, content.fields))
     ends = []
     for each in store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper):
         older = each.result
@@ -166,7 +165,9 @@ def _renewed_until(tx: Transaction, case: Case, result: Result, content: Content
         rules = tx.item(older.item, older.item_version).description.get("result", {})
         if not renewal.is_renewable(older.valid_until, rules, result.issued_on):
             continue
-        answers = domain.stated(declared, holder.to_compare(item, result.holder, each.content.fields))
+        companies = (older.company, result.company)
+        own = domain.stated(declared, holder.to_compare(item, result.holder, content.fields, *companies))
+        answers = domain.stated(declared, holder.to_compare(item, result.holder, each.content.fields, *companies))
         is_same = bool(answers) and answers == own
         if is_same or cases.is_filed_with(tx.session, case.number, renewal.first_drafts(older.id)):
             ends.append(older.valid_until)
@@ -181,7 +182,13 @@ def _insert_as_successor(
     declared: dict[str, Any] = item.description["result"]
     store.lock_certificates(tx.session, result.holder, result.paper)
     held = store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper)
-    same = [each for each in held if holder.is_replaced(item, result.holder, each.content.fields, content.fields)]
+    same = [
+        each
+        for each in held
+        if holder.is_replaced(
+            item, result.holder, each.content.fields, content.fields, each.result.company, result.company
+        )
+    ]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     order = (since, result.number, result.serial)
     later = certificate_replacement_rules.newer_than(same, order, result.issued_on)

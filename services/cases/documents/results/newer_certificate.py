@@ -30,16 +30,21 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     declared = item.description.get("result", {})
     if not declared.get("replaces_by"):
         return None
-    own_fields = domain.stated(declared, holder.to_compare(item, case.applicant, form))
+    company = holder.load_at_decision(tx, item, case)
+    own_fields = domain.stated(declared, holder.to_compare(item, case.applicant, form, company))
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
-    same = [each for each in held if holder.is_replaced(item, case.applicant, each.content.fields, own_fields)]
+    same = [
+        each
+        for each in held
+        if holder.is_replaced(item, case.applicant, each.content.fields, own_fields, each.result.company, company)
+    ]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     later = certificate_replacement_rules.newer_than(same, (since, case.number, 0), filing_day(tx.now))
     other = cases.load_case(tx.session, later.result.number) if later else None
     if later is None or other is None or not roles.roles_of(tx.actor, other):
         return None
     access_log.log_access(tx, other, access.RESULT)
-    newer_fields = holder.to_compare(item, case.applicant, later.content.fields)
+    newer_fields = holder.to_compare(item, case.applicant, later.content.fields, company)
     properties = item.description["form"]["properties"]
     return {
         "number": other.number,

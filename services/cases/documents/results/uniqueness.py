@@ -91,7 +91,7 @@ def _is_continued(tx: Transaction, *both: tuple[Result, Mapping[str, Any]]) -> b
         return False
     item = tx.item(newer.item, newer.item_version)
     declared = item.description.get("result", {})
-    if holder.is_replaced(item, newer.holder, before, after):
+    if holder.is_replaced(item, newer.holder, before, after, older.company, newer.company):
         return True
     return older.valid_until is not None and renewal.is_renewable(older.valid_until, declared, newer.issued_on)
 

@@ -101,7 +101,7 @@ def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[di
         stated = [field for field in fields if field["name"] in questions]
         first += stated or [{"name": name, "title": title, "value": value, "format": None, "labels": {}}]
     # what was issued during the upgrade from 0.5 has the company's name in place of the member's, too
-    personal = holder.list_marked(item, applicant_facts.OF_AGENT)
+    personal = holder.list_agent_fields(item, result.company)
     return first + [field for field in fields if field not in first and field["name"] not in personal]
 
 

@@ -26,6 +26,7 @@ from services.cases.documents.prefilling.form_fill import Answers, fill
 from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.holder import has_beneficiary
 from services.cases.documents.results.queries import may_renew
 from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.carry_over import is_whole
@@ -61,7 +62,7 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
         return {"draft": draft, "case": None, "files": []}
     answered = cases.load_form(tx.session, result.number)
     before = tx.item(result.item, result.item_version).form
-    found = _answers(tx, offered, before, answered, content, account or {})
+    found = _answers(tx, offered, before, answered, result, content, account or {})
     answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
     save_draft(tx, draft, offered.code, answers, 0, sources=sources)
     if dropped := _find_dropped(before, answered, offered.form, answers):
@@ -98,6 +99,7 @@ def _answers(
     offered: ServiceItem,
     before: Form,
     answered: Mapping[str, Any],
+    result: Result,
     content: Content,
     account: Mapping[str, Any],
 ) -> Answers:
@@ -108,7 +110,7 @@ def _answers(
         for name, value in _fitting(answered, offered.form.questions, before.questions).items()
     }
     own = list(applicant_facts.of_account(account))
-    if tx.actor.is_company:
+    if tx.actor.is_company and not has_beneficiary(result.company):
         # another handler may have filled in the earlier form
         marks = {name: field.get(applicant_facts.MARK) for name, field in form["properties"].items()}
         found = {name: each for name, each in found.items() if marks[name] in (None, applicant_facts.SOMEBODY_ELSE)}

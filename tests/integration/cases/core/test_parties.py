@@ -19,8 +19,10 @@ from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.casework.progress.queries import list_standing
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.core.beneficiary_name import list_masked_names
 from services.cases.core.handling import notes
 from services.cases.core.parties import company_copies, stated_company
+from services.cases.core.store import load_case
 from services.cases.documents.applicant_identity import applicant_label
 from services.cases.documents.results.queries import get_result, verify
 from services.cases.documents.results.rate_limits import ResultKeys
@@ -56,6 +58,9 @@ CATALOGUE = Catalogue(
 )
 OFFICER = Actor("officer-1", "web", roles=("officer",), department="market-regulation", scopes=("cases",))
 PERSON = Actor("person", "web", scopes=("cases",), acr=2)
+HANDLER = {"full_name": "李桂芳", "id_number": "11010519491231002X"}
+WORKER = {"full_name": "王铁柱", "id_number": "440524188001010014"}
+COLLEAGUE = {"full_name": "陈晓明", "id_number": "110101189001010016"}
 
 
 @dataclass
@@ -80,6 +85,11 @@ class Hall:
     def account(self, name=NAME):
         facts = {"name": name, "credit_code": self.code, "address": "青竹路1号", "is_deregistered": False}
         return {"name": "李桂芳", "documents": [], "company": facts}
+
+    def verified(self, person):
+        agent = {"name": person["full_name"], "verification": {"method": "counter", "at": "2026-01-05T02:00:00+00:00"}}
+        documents = [["id_number", person["id_number"]]]
+        return self.account() | agent | {"agent": agent, "is_name_confirmed": True, "documents": documents}
 
     def form(self, item, **answers):
         given = {"company_name": NAME, "credit_code": self.code} | answers
@@ -161,6 +171,43 @@ def test_a_colleagues_certificate_replaces_one_that_names_an_employee(hall):
     hall.announce()
     hall.approve(hall.file(hall.member, "silent", id_number="440524188001010014"))
     assert hall.verify(older)["status"] == "superseded"
+
+
+def test_a_company_holds_a_certificate_for_each_employee_whom_it_names(hall):
+    people = [WORKER, COLLEAGUE, HANDLER, WORKER]
+    results = [hall.approve(hall.file(hall.member, "silent", hall.verified(HANDLER), **person)) for person in people]
+    assert printed(results[0])[:3] == [NAME, hall.code, "王铁柱"]
+    assert WORKER["id_number"] in printed(results[0])
+    assert printed(results[2]) == [NAME, hall.code]
+    assert [hall.verify(result)["status"] for result in results] == ["superseded", "valid", "valid", "valid"]
+    assert "铁柱" not in str(hall.verify(results[3]))
+
+
+@pytest.mark.parametrize(
+    ("item", "typed"),
+    [("silent", {"full_name": "李桂方"}), ("silent", {"id_number": WORKER["id_number"]}), ("asking", WORKER)],
+)
+def test_a_typing_error_or_another_handler_is_no_beneficiary(hall, item, typed):
+    number = hall.file(hall.member, item, hall.verified(HANDLER), **HANDLER | typed)
+    assert printed(hall.approve(number)) == [NAME, hall.code]
+
+
+def test_a_colleagues_correction_keeps_the_handlers_answers_confirmed(hall):
+    number = hall.file(hall.member, "silent", hall.verified(HANDLER), **HANDLER)
+    hall.do(OFFICER, act_or_decide, number, "request_correction", note="sign it")
+    colleague = replace(hall.member, act="colleague")
+    form = hall.form("silent", remark="signed", **HANDLER)
+    hall.do(colleague, act_or_decide, number, "correct", form=form, account=hall.verified(COLLEAGUE))
+    compared = hall.do(OFFICER, case_file.get_case, number)["filed_by"]["comparisons"]
+    assert (compared["full_name"], compared["id_number"]) == ("same", "same")
+    assert printed(hall.approve(number)) == [NAME, hall.code]
+
+
+def test_messages_do_not_mask_a_companys_name_like_a_persons(hall):
+    numbers = [hall.file(hall.member, item, hall.account()) for item in ("silent", "asking")]
+    numbers.append(hall.file(PERSON, "silent"))
+    names = hall.do(OFFICER, lambda tx: list_masked_names(tx, [load_case(tx.session, number) for number in numbers]))
+    assert names == {numbers[2]: "李桂*"}
 
 
 def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypatch):

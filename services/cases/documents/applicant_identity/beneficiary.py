@@ -1,0 +1,31 @@
+"""Tells whether a company has applied for somebody, such as an injured employee.
+
+An imported guide asks only for one person, under the title "Applicant". That is the member who files, unless they have
+entered somebody else. A form for companies alone that asks for the company calls that person the handler.
+"""
+
+from __future__ import annotations
+
+from chassis.util.chinese_scripts import to_simplified
+from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.store import LoadedCase
+from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity import store
+from services.cases.rules.evidence_comparison import Method, is_same
+
+
+def has_beneficiary(tx: Transaction, item: ServiceItem, found: LoadedCase) -> bool:
+    """Both the name and the ID number must differ from the member's, because one of them may be a typing error."""
+    schema = item.description.get("form", {})
+    facts = {name: question.get(MARK) for name, question in schema.get("properties", {}).items()}
+    differing = {facts.get(name) for name in found.differing}
+    asks_for_handler = item.description["audience"] == "organisation" and COMPANY_NAME in facts.values()
+    if asks_for_handler or not differing >= {NAME, ID_NUMBER}:
+        return False
+    # without a record, the difference may come from a colleague's correction
+    record = store.decrypt(tx, found.case.joint or found.case.number, found.filer)
+    agent = record["filer"]["agent"] if record else None
+    if agent is None or not agent["name"]:
+        return False
+    return not is_same(find_answer(schema, found.form, NAME) or "", agent["name"], Method.NAME, to_simplified)
