@@ -1,5 +1,5 @@
-"""The fake company register of a local platform. The demo's `owner` represents both of its companies. The second one is
-not on the platform yet, so that you can try to add it."""
+"""The fake company register of a local platform. The demo's `owner` represents all of its companies. Only the first one
+is on the platform, so that you can try to add the others."""
 
 from __future__ import annotations
 
@@ -30,6 +30,7 @@ def demo_companies() -> dict[str, Entry]:
     return {
         demo.COMPANY_CODE: Entry(demo.COMPANY_NAME, demo.COMPANY_ADDRESS, owner),
         "91511602MA0000002T": Entry("广安好味道食品有限公司", "广安市广安区示范路20号", owner),
+        "91511602MA0000009G": Entry("广安老味道酒楼有限公司", "广安市广安区示范路22号", owner, "deregistered"),
     }
 
 
