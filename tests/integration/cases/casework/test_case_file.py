@@ -84,6 +84,7 @@ def test_get_case(read, submit, citizen, actor):
     # other cases of these tests have the same answers, which only staff see
     case.pop("repeats", None)
     assert case.pop("filed_by")["identity"] == "not-recorded", "it was filed without an account's facts"
+    assert [party["role"] for party in case.pop("parties")] == ["applicant"]
     assert case == read(case_file.get_case, citizen, number)
     assert case["form"] == CATALOGUE.get("elderly-card").description["example"]
     assert case["applicant"] == citizen.subject
