@@ -16,6 +16,7 @@ from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.linking import commands
 from tests.support.cases.city import Replica
+from tests.support.checks.sql_counter import counting
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 from tests.support.servers.command_line import call_command
 
@@ -212,3 +213,18 @@ def test_a_bundle_waives_the_licence_only_where_each_part_does(city, tmp_path):
     assert city.post(f"/edit?row={city.row('confirmed', '营业执照')}", {"no_link": "1", "item": "stall"}).is_redirect
     with pytest.raises(InvalidInput, match="/documents/m-0"):
         city.file(COMPANY, "farm", "submit_joint_case")
+
+
+def test_more_links_take_no_more_statements(city):
+    def count_rows_and_statements():
+        city.replica.call("refresh_catalogue")
+        with counting(city.database) as statements:
+            groups = city.replica.call("list_document_links", "confirmed", "", actor=OPERATOR)["groups"]
+        return sum(len(group["rows"]) for group in groups), len(statements)
+
+    city.post("", PageForm(city.pages.get("/department/document-links").text, "group-company-licence").fields)
+    few, for_few = count_rows_and_statements()
+    city.run("--confirm-sure")
+    many, for_many = count_rows_and_statements()
+    assert 0 < few < many
+    assert for_many == for_few
