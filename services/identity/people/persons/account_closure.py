@@ -6,8 +6,6 @@ import uuid
 from datetime import timedelta
 from typing import Final
 
-from sqlalchemy import text
-
 from chassis.db import feature_gates
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
@@ -22,20 +20,11 @@ from services.identity.core.clients.domain import ACCESS_TOKEN_SECONDS
 from services.identity.core.identifiers import invited
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import members
-from services.identity.people.persons.account_erasure import erase
+from services.identity.people.persons.account_erasure import erase, mark_erased
 from services.identity.people.persons.assurance_levels import require_person
 
 LONGEST_TOKEN: Final = timedelta(seconds=ACCESS_TOKEN_SECONDS[1])
 _BATCH_SIZE: Final = 200
-_MARK_ERASED: Final = text(
-    """
-    UPDATE accounts SET erased_at = :now WHERE subject IN (
-        SELECT subject FROM accounts WHERE closed_at < :before AND erased_at IS NULL AND joined_to IS NULL
-        LIMIT :batch FOR NO KEY UPDATE SKIP LOCKED
-    )
-    RETURNING subject
-    """
-)
 
 
 def close_account(call: Call, password: str, session: str | None = None) -> bool:
@@ -75,8 +64,7 @@ def finish_erasures(tx: Transaction) -> bool:
     """
     if not _can_publish(tx):
         return False
-    values = {"now": tx.now, "before": tx.now - LONGEST_TOKEN, "batch": _BATCH_SIZE}
-    subjects = tx.session.execute(_MARK_ERASED, values).scalars().all()
+    subjects = mark_erased(tx, tx.now - LONGEST_TOKEN, _BATCH_SIZE)
     for subject in subjects:
         _publish_erasure(tx, subject)
     return len(subjects) == _BATCH_SIZE

@@ -4,8 +4,10 @@ requires is retained."""
 from __future__ import annotations
 
 import secrets
+from datetime import datetime
+from typing import Final
 
-from sqlalchemy import Table, delete, update
+from sqlalchemy import Table, delete, text, update
 
 from chassis.db.database import Session
 from services.identity.authentication.sessions.tables import logout_notices
@@ -20,6 +22,16 @@ who checked whose identity.
 The access log and the cases stay, too, because the log must not be changed and the law requires the cases. They contain
 this id and nothing else about the person. Logout notices are deleted when they were sent.
 """
+
+_MARK_ERASED: Final = text(
+    """
+    UPDATE accounts SET erased_at = :now WHERE subject IN (
+        SELECT subject FROM accounts WHERE closed_at < :before AND erased_at IS NULL AND joined_to IS NULL
+        LIMIT :batch FOR NO KEY UPDATE SKIP LOCKED
+    )
+    RETURNING subject
+    """
+)
 
 
 def erase(tx: Transaction, subject: str) -> None:
@@ -40,6 +52,12 @@ def erase(tx: Transaction, subject: str) -> None:
         "closed_at": tx.now,
     }
     tx.session.execute(update(tables.accounts).where(tables.accounts.c.subject == subject).values(left))
+
+
+def mark_erased(tx: Transaction, closed_before: datetime, limit: int) -> list[str]:
+    """Mark closed accounts as finally erased, and return those that had no mark."""
+    values = {"now": tx.now, "before": closed_before, "batch": limit}
+    return list(tx.session.execute(_MARK_ERASED, values).scalars())
 
 
 def _erase(session: Session, table: Table, subject: str) -> None:
