@@ -3,8 +3,7 @@ without the demo. `tests/journeys` has the values and the invariants, and `docs/
 
 from __future__ import annotations
 
-import time
-from contextlib import closing
+from contextlib import closing, suppress
 
 import pytest
 
@@ -13,7 +12,7 @@ from tests.journeys.city import SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
 from tests.journeys.personal_data import Audit
-from tests.journeys.story import PATIENCE_SECONDS, travel
+from tests.journeys.story import travel
 from tests.journeys.traces import UNTRACED, leave_traces
 from tests.support.checks.personal_data import HOW_TO, OWNED
 from tests.support.servers.platforms import fresh
@@ -114,8 +113,9 @@ def test_personal_data_is_treated_as_declared(city):
             ]
             return [*closing_and_merge, *audit.check_ended_accounts()]
 
-        deadline = time.monotonic() + PATIENCE_SECONDS
-        wait_until("the events are handled", lambda: time.monotonic() > deadline or not list_violations())
+        # After a timeout, the violations say more than its error.
+        with suppress(AssertionError):
+            wait_until("the events are handled", lambda: not list_violations())
         violations += [*list_violations(), *audit.check_retention()]
 
     traced = {entry.name for entry in (*before_closing, *before_merge)}

@@ -54,7 +54,14 @@ SESSION_SECONDS = 120
 SETTINGS = {"ONEHALL_NIGHT_HOURS": "never"}
 """The platform's settings. No message waits for the morning, so the journeys are the same at every hour."""
 
-_UNSENT = "SELECT count(*) FROM deliveries WHERE status = 'pending' AND next_attempt_at <= now() AND halls IS NULL"
+# The provider takes one text message for a number in 30 seconds, and a case's later ones queue behind a deferred one.
+_UNSENT = """
+    SELECT count(*) FROM deliveries AS d WHERE status = 'pending' AND next_attempt_at <= now() AND halls IS NULL
+        AND NOT EXISTS (
+            SELECT FROM deliveries WHERE (number, recipient, channel) = (d.number, d.recipient, d.channel)
+                AND channel = 'sms' AND status = 'pending' AND starts_with(last_error, 'deferred')
+        )
+"""
 
 
 def found_city(platform: Platform, folder: Path) -> None:

@@ -193,16 +193,21 @@ def _check_inbox(journey: Journey, agent: Agent) -> None:
     journey.record("reached.link", page.status == 200 and entry["number"] in page.path, page)
 
 
-def _is_on_its_way(delivery: dict[str, Any]) -> bool:
+def _is_on_its_way(delivery: dict[str, Any], of_case: list[dict[str, Any]]) -> bool:
+    """A text message may wait for the provider's rate limit for its number."""
     if delivery["channel"] == "letter":
         return delivery["reason"] == "printing"
-    return delivery["channel"] == "sms" and delivery["status"] in ("sent", "delivered")
+    if delivery["channel"] != "sms":
+        return False
+    if delivery["status"] == "waiting":
+        return any(other["channel"] == "sms" and other["reason"] == "deferred" for other in of_case)
+    return delivery["status"] in ("sent", "delivered")
 
 
 def _check_offline_reader(journey: Journey) -> None:
     """No message has the text of a question, so somebody who cannot sign in has to be called."""
     deliveries = journey.city.staff_api.read("/deliveries", case=journey.number)["items"]
-    is_sent = any(_is_on_its_way(delivery) for delivery in deliveries if delivery["event"] == journey.news)
+    is_sent = any(_is_on_its_way(delivery, deliveries) for delivery in deliveries if delivery["event"] == journey.news)
     has_call = journey.city.desk.open(f"/cases/{journey.number}").find_form("/call") is not None
     if journey.pending == QUESTION:
         journey.record("reached.call", has_call, "nobody is asked to call")
