@@ -43,7 +43,7 @@ def test_the_link_of_a_mail_shows_the_progress_at_once(platform, browser, base, 
         journey = InteractionCounter(page)
         page.goto(link)
         expect(page.locator("#stands")).to_be_visible()
-        expect(page.locator("#next-title")).to_be_visible()
+        expect(page.locator("#task-correct")).to_be_visible()
         assert journey.cost == (1, 0, 0)
         assert link.partition("#")[2] not in "".join(sent), "browsers send nothing after the # to a server"
         page.reload()

@@ -97,6 +97,14 @@ BY_PERSON = {
     "comparisons": {"full_name": "same"},
 }
 BY_COMPANY = BY_PERSON | {"person": None, "company": COMPANY, "agent": VERIFIED}
+COMPANY_PARTY = {
+    "role": "applicant",
+    "kind": "company",
+    "name": COMPANY,
+    "credit_code": "91511602MA6200001X",
+    "former_names": [],
+    "state": "registered",
+}
 BY_UNVERIFIED = BY_PERSON | {
     "identity": "unverified",
     "person": VERIFIED | {"verification": None},
@@ -123,6 +131,7 @@ def case_of_imported_guide(filed_by, missing):
         "choices": {"request_correction": codes},
         "decisions": ["accept_and_approve", "accept_and_refuse"],
         "filed_by": filed_by,
+        "parties": [COMPANY_PARTY] if filed_by["company"] else [],
     }
 
 

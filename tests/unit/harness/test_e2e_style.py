@@ -65,12 +65,14 @@ def do_not_read_the_clock_at_import(module: ast.Module) -> Iterator[ast.AST]:
 
 
 def do_not_keep_citizens_beyond_the_module(module: ast.Module) -> Iterator[ast.AST]:
-    """Each module gets new citizens from the fixture `new_citizens`. No fixture may outlive them, or replace it."""
+    """Each module gets new citizens from the fixture `new_citizens`. No fixture may outlive them. Only a module with
+    its own platform may replace it, because it shares no accounts."""
+    is_shared = not any(isinstance(node, ast.FunctionDef) and node.name == "platform" for node in module.body)
     for function in (each for each in module.body if isinstance(each, ast.FunctionDef)):
         for decorator in function.decorator_list:
             source = ast.unparse(decorator)
             is_long_lived = "scope='session'" in source or "scope='package'" in source
-            if "fixture" in source and (is_long_lived or function.name == "new_citizens"):
+            if "fixture" in source and (is_long_lived or (is_shared and function.name == "new_citizens")):
                 yield decorator
 
 

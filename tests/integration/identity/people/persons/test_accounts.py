@@ -219,6 +219,7 @@ def test_a_web_session_holds_the_tokens_for_the_browser(web):
         "roles": ["officer"],
         "department": "civil-affairs",
         "language_chosen": False,
+        "is_verified": False,
         "large_text": None,
         "unreachable": None,
         "age": None,
