@@ -200,7 +200,7 @@ def _is_on_its_way(delivery: dict[str, Any], of_case: list[dict[str, Any]]) -> b
     if delivery["channel"] != "sms":
         return False
     if delivery["status"] == "waiting":
-        return any(other["channel"] == "sms" and other["reason"] == "deferred" for other in of_case)
+        return any(other["channel"] == "sms" and (other["reason"] or "").startswith("deferred") for other in of_case)
     return delivery["status"] in ("sent", "delivered")
 
 
