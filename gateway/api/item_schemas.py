@@ -117,6 +117,14 @@ class ItemResult(BaseModel):
     name: LanguageText
     form: Literal["certificate", "decision", "record", "payment"]
     electronic: bool
+    effect: str | None = Field(
+        default=None,
+        description="an approval `issues`, `replaces`, `renews` or `ends` a document of the type `code`, or it `pays`"
+        " or only `decides`",
+    )
+    situation_effects: dict[str, str] | None = Field(default=None, description="the situations with another effect")
+    hand_back: bool | None = Field(default=None, description="whether the office takes back the earlier paper")
+    one_per_holder: bool | None = None
     delivery: list[str] | None = None
     valid_months: int | None = None
     renewable_days_before_end: int | None = Field(

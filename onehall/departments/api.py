@@ -187,6 +187,14 @@ class ItemResult(TypedDict):
     name: LanguageText
     form: Literal["certificate", "decision", "record", "payment"]
     electronic: bool
+    effect: NotRequired[str | None]
+    """an approval `issues`, `replaces`, `renews` or `ends` a document of the type `code`, or it `pays` or only
+    `decides`"""
+    situation_effects: NotRequired[dict[str, str] | None]
+    """the situations with another effect"""
+    hand_back: NotRequired[bool | None]
+    """whether the office takes back the earlier paper"""
+    one_per_holder: NotRequired[bool | None]
     delivery: NotRequired[list[str] | None]
     valid_months: NotRequired[int | None]
     renewable_days_before_end: NotRequired[int | None]

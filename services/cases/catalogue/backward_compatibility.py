@@ -45,6 +45,7 @@ NEW_KEYS: Final = {
     "0.6.0": NewKeys(
         of_item=(
             "documents.holder",
+            "result.effect",
             "verified_identity",
         ),
         of_question=("x-convert-units", "x-identifies", "x-reworded"),

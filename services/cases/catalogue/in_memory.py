@@ -18,6 +18,7 @@ from onehall.contracts.city import ListEntry
 from onehall.contracts.errors import ItemNotOnline, NotFound
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
+from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT
 from services.cases.catalogue.popularity_estimate import need_of, rarity_of
 from services.cases.catalogue.search.index import Index
 from services.cases.catalogue.search.ranking import Ranking
@@ -230,12 +231,27 @@ class Catalogue:
             (result.code, item)
             for item in reversed(self._items.values())
             if (result := item.result) and result.is_electronic and "form" in item.description
+            if result.effect is None or result.effects & GIVES_DOCUMENT
         ]
 
-        def precedence(kind: str, item: ServiceItem) -> tuple[bool, int, bool]:
-            return not item.is_withdrawn, self._seniority.get(item.code, 0), kind.endswith(f"-{item.region}")
+        def precedence(kind: str, item: ServiceItem) -> tuple[bool, bool, int, bool]:
+            is_issuer = item.result is not None and item.result.is_issuer
+            return is_issuer, not item.is_withdrawn, self._seniority.get(item.code, 0), kind.endswith(f"-{item.region}")
 
         return dict(sorted(issuers, key=lambda each: precedence(*each)))
+
+    def family_of(self, document_type: str) -> list[ServiceItem]:
+        """Return the services that issue, replace or end this type, in all regions. Closed and withdrawn ones count,
+        because their results remain."""
+        return self._families.get(document_type, [])
+
+    @cached_property
+    def _families(self) -> dict[str, list[ServiceItem]]:
+        families: dict[str, list[ServiceItem]] = {}
+        for item in sliced(self._items.values()):
+            if (result := item.result) and result.effects & (GIVES_DOCUMENT | ACTS_ON_HELD):
+                families.setdefault(result.code, []).append(item)
+        return families
 
     def successor_of(self, item: ServiceItem) -> ServiceItem | None:
         """Return the item that people use instead of a withdrawn one. If its successor was withdrawn as well, this is

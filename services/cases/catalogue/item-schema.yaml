@@ -134,6 +134,18 @@ properties:
         source: {enum: [applicant, department, platform]}
         # whether an electronic certificate serves as well as paper
         electronic: {type: boolean}
+      # what an approval does with a document of the type `code`. Services with an effect on one type are a family
+      effect: {enum: [issues, replaces, renews, ends, pays, decides]}
+      # the situations in which it does something else
+      situation_effects:
+        type: object
+        minProperties: 1
+        maxProperties: 500
+        additionalProperties: {enum: [issues, replaces, renews, ends, pays, decides]}
+      # the office takes back the paper that is replaced or ended
+      hand_back: {type: boolean}
+      # the officer is warned before a holder gets a second one
+      one_per_holder: {type: boolean}
         # any one of these papers serves; each stands in papers.yaml or is the result of an item
         proofs: {type: array, minItems: 1, maxItems: 10, uniqueItems: true, items: {$ref: "#/$defs/code"}}
         # whether it may follow after a provisional acceptance, and whether a commitment may stand in for it
@@ -279,7 +291,7 @@ properties:
       # not know of them
       complete: {type: boolean}
     # the first field names the person
-    dependentRequired: {granted: [fields]}
+    dependentRequired: {granted: [fields], situation_effects: [effect], hand_back: [effect], one_per_holder: [effect]}
   # papers that this item asks for, that no item gives and that papers.yaml does not know: as they are described there
   papers:
     type: object

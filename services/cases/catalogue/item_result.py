@@ -4,7 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Final, Literal
+
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
+
+Effect = Literal["issues", "replaces", "renews", "ends", "pays", "decides"]
+"""What an approval does. A successor keeps the last day with `replaces`, and gets a new one with `renews`."""
+
+GIVES_DOCUMENT: Final = frozenset({"issues", "replaces", "renews"})
+ACTS_ON_HELD: Final = frozenset({"replaces", "renews", "ends"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,6 +24,13 @@ class ItemResult:
     is_electronic: bool
     fields: tuple[str, ...]
     """The answers that it states."""
+    effect: Effect | None
+    """None if nobody has said what the service does."""
+    situation_effects: Mapping[str, Effect]
+    """The situations in which it does something else, by their codes."""
+    is_handed_back: bool
+    """Whether the office takes back the paper that is replaced or ended."""
+    is_one_per_holder: bool
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> ItemResult:
@@ -25,4 +40,27 @@ class ItemResult:
             form=described["form"],
             is_electronic=described["electronic"],
             fields=tuple(described.get("fields", ())),
+            effect=described.get("effect"),
+            situation_effects=described.get("situation_effects", {}),
+            is_handed_back=described.get("hand_back", False),
+            is_one_per_holder=described.get("one_per_holder", False),
         )
+
+    @property
+    def effects(self) -> frozenset[Effect]:
+        """All that the service does, in any situation."""
+        if self.effect is None:
+            return frozenset()
+        return frozenset({self.effect, *self.situation_effects.values()})
+
+    @property
+    def acts_on_held(self) -> bool:
+        return bool(self.effects & ACTS_ON_HELD)
+
+    @property
+    def is_issuer(self) -> bool:
+        """Whether somebody who has no such document can get one here."""
+        return self.effect is None or "issues" in self.effects
+
+    def effect_for(self, answers: Mapping[str, Any]) -> Effect | None:
+        return self.situation_effects.get(str(answers.get(SITUATION)), self.effect)

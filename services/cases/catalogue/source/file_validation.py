@@ -356,6 +356,8 @@ def _check_copies(report: Report, others: list[Description], before: dict[str, D
                 continue
             if is_sibling and other["result"].get("fields") == item["result"].get("fields"):
                 continue
+            if "effect" in item["result"] and "effect" in other["result"]:
+                continue
             if not any(_is_shared(report, each["code"]) for each in (item, other)):
                 found, key = (report.errors, "result-taken") if file.is_source else (report.warnings, "result-shared")
                 found.append(item_error(code, "$.result.code", key, kind=kind, other=other["code"]))
