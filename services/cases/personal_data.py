@@ -170,6 +170,7 @@ TABLES: Final[Tables] = {
     "decision_figures": NotPersonal(),
     "document_links": NotPersonal(staff="confirmed_by"),
     "document_types": NotPersonal(),
+    "result_links": NotPersonal(staff="confirmed_by"),
     "event_figures": NotPersonal(),
     "fairness_counted": NotPersonal(),
     "fairness_figures": NotPersonal(),

@@ -24,6 +24,9 @@ class DocumentType:
     name: dict[str, str]
     held_by: Literal["person", "company", "either", "child"] = "either"
     spellings: tuple[str, ...] = ()
+    several: bool = True
+    """Whether one holder may have many. That is assumed of a city's own types."""
+    is_printed: bool = True
 
 
 @cache
@@ -39,7 +42,12 @@ def shipped() -> DocumentKinds:
 def shipped_types() -> Mapping[str, DocumentType]:
     return {
         code: DocumentType(
-            code, kind.get("short_name", kind["name"]), kind["held_by"], tuple(kind.get("spellings", ()))
+            code,
+            kind.get("short_name", kind["name"]),
+            kind["held_by"],
+            tuple(kind.get("spellings", ())),
+            several=kind.get("several", False),
+            is_printed=kind.get("printed", True),
         )
         for code, kind in yaml_files.read_shipped(_FILE).items()
         if "held_by" in kind

@@ -10,6 +10,8 @@
 #   held_by    person, company or either; `child` if a parent usually hands it in
 #   spellings  what guides call it besides its name
 #   short_name its name in links, where that differs
+#   several    one holder may have many
+#   printed    `false` if only its authority makes it: OneHall then issues the decision, and never the document
 #
 # New codes begin with `cn-`, so that they cannot collide with the `papers` and results of a city's items.
 resident-identity-card:
@@ -17,6 +19,7 @@ resident-identity-card:
   issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   given_by: {department: public-security}
   held_by: person
+  printed: false
   spellings: [身份证, 身份证件, 身份证明, 身份证明文件, 身份证明材料]
 border-document:
   name:
@@ -29,6 +32,7 @@ household-register:
   issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   given_by: {department: public-security}
   held_by: person
+  printed: false
   spellings: [户口簿, 户口本, 户口薄]
 photograph:
   name: {zh-Hans: 不戴帽子的照片, zh-Hant: 不戴帽子的相片, en: Photo without a hat}
@@ -43,12 +47,15 @@ birth-medical-certificate:
   issuer: {zh-Hans: 接生的医疗机构, zh-Hant: 接生的醫療機構, en: The hospital where the child was born}
   given_by: {organisation: city-hospital}
   held_by: child
+  several: true
+  printed: false
   spellings: [出生证, 出生证明]
 marriage-certificate:
   name: {zh-Hans: 结婚证, zh-Hant: 結婚證, en: Marriage certificate}
   issuer: {zh-Hans: 婚姻登记机关, zh-Hant: 婚姻登記機關, en: The marriage registry}
   given_by: {department: civil-affairs}
   held_by: person
+  printed: false
   spellings: [结婚证书]
 company-licence:
   name: {zh-Hans: 企业营业执照, zh-Hant: 企業營業執照, en: Business licence of a company}
@@ -63,11 +70,13 @@ insurance-certificate:
   name: {zh-Hans: 医保电子凭证, zh-Hant: 醫保電子憑證, en: Electronic medical insurance certificate}
   issuer: {zh-Hans: 医疗保障部门, zh-Hant: 醫療保障部門, en: The medical insurance office}
   held_by: person
+  printed: false
   spellings: [医保码]
 social-security-card:
   name: {zh-Hans: 社会保障卡, zh-Hant: 社會保障卡, en: Social security card}
   issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
+  printed: false
   spellings: [社保卡]
 hospital-invoice:
   name: {zh-Hans: 医院收费票据, zh-Hant: 醫院收費票據, en: Hospital invoice}
@@ -87,46 +96,60 @@ cn-residence-permit:
 cn-compatriot-residence-permit:
   name: {zh-Hans: 港澳台居民居住证, zh-Hant: 港澳台居民居住證, en: "Residence permit for Hong Kong, Macao and Taiwan residents"}
   held_by: person
+  printed: false
   spellings: [港澳居民居住证, 台湾居民居住证]
 cn-passport:
   name: {zh-Hans: 护照, zh-Hant: 護照, en: Passport}
   held_by: person
+  printed: false
   spellings: [普通护照, 中国护照, 因私护照]
 cn-hong-kong-macao-permit:
   name: {zh-Hans: 往来港澳通行证, zh-Hant: 往來港澳通行證, en: Permit for travel to Hong Kong and Macao}
   held_by: person
+  printed: false
   spellings: [港澳通行证]
 cn-taiwan-permit:
   name: {zh-Hans: 往来台湾通行证, zh-Hant: 往來台灣通行證, en: Permit for travel to Taiwan}
   held_by: person
+  printed: false
   spellings: [大陆居民往来台湾通行证, 台湾通行证]
 cn-home-return-permit:
   name: {zh-Hans: 港澳居民来往内地通行证, zh-Hant: 港澳居民來往內地通行證, en: Mainland travel permit for Hong Kong and Macao residents}
   held_by: person
+  printed: false
   spellings: [回乡证]
 cn-taiwan-resident-permit:
   name: {zh-Hans: 台湾居民来往大陆通行证, zh-Hant: 台灣居民來往大陸通行證, en: Mainland travel permit for Taiwan residents}
   held_by: person
+  printed: false
   spellings: [台胞证]
 cn-permanent-resident-card:
   name: {zh-Hans: 外国人永久居留身份证, zh-Hant: 外國人永久居留身份證, en: Foreign permanent resident ID card}
   held_by: person
+  printed: false
   spellings: [外国人永久居留证]
 cn-driving-licence:
   name: {zh-Hans: 机动车驾驶证, zh-Hant: 機動車駕駛證, en: Driving licence}
   held_by: person
+  printed: false
   spellings: [驾驶证]
 cn-vehicle-licence:
   name: {zh-Hans: 机动车行驶证, zh-Hant: 機動車行駛證, en: Vehicle licence}
   held_by: either
+  several: true
+  printed: false
   spellings: [行驶证, 车辆行驶证]
 cn-vehicle-registration:
   name: {zh-Hans: 机动车登记证书, zh-Hant: 機動車登記證書, en: Vehicle registration certificate}
   held_by: either
+  several: true
+  printed: false
   spellings: [车辆登记证书]
 cn-divorce-certificate:
   name: {zh-Hans: 离婚证, zh-Hant: 離婚證, en: Divorce certificate}
   held_by: person
+  several: true
+  printed: false
 cn-disability-card:
   name: {zh-Hans: 残疾人证, zh-Hant: 殘疾人證, en: Disability card}
   held_by: person
@@ -149,35 +172,44 @@ cn-employment-card:
 cn-work-injury-decision:
   name: {zh-Hans: 认定工伤决定书, zh-Hant: 認定工傷決定書, en: Decision that recognises a work injury}
   held_by: person
+  several: true
   spellings: [工伤认定决定书, 工伤认定书]
 cn-work-capacity-assessment:
   name: {zh-Hans: 劳动能力鉴定结论书, zh-Hant: 勞動能力鑑定結論書, en: Assessment of the capacity to work}
   held_by: person
+  several: true
   spellings: [劳动能力鉴定结论, 劳动能力鉴定书]
 cn-diploma:
   name: {zh-Hans: 学历证书, zh-Hant: 學歷證書, en: Diploma}
   held_by: person
+  several: true
   spellings: [毕业证书]
 cn-degree-certificate:
   name: {zh-Hans: 学位证书, zh-Hant: 學位證書, en: Degree certificate}
   held_by: person
+  several: true
 cn-vocational-qualification:
   name: {zh-Hans: 职业资格证书, zh-Hant: 職業資格證書, en: Vocational qualification certificate}
   held_by: person
+  several: true
 cn-skill-level-certificate:
   name: {zh-Hans: 职业技能等级证书, zh-Hant: 職業技能等級證書, en: Vocational skill level certificate}
   held_by: person
+  several: true
   spellings: [技能等级证书]
 cn-professional-title:
   name: {zh-Hans: 职称证书, zh-Hant: 職稱證書, en: Certificate of a professional title}
   held_by: person
+  several: true
   spellings: [专业技术职务任职资格证书, 专业技术资格证书, 专业技术职务证书]
 cn-teacher-qualification:
   name: {zh-Hans: 教师资格证书, zh-Hant: 教師資格證書, en: Teacher's qualification certificate}
   held_by: person
+  several: true
 cn-physician-qualification:
   name: {zh-Hans: 医师资格证书, zh-Hant: 醫師資格證書, en: Physician's qualification certificate}
   held_by: person
+  several: true
 cn-physician-licence:
   name: {zh-Hans: 医师执业证书, zh-Hant: 醫師執業證書, en: Physician's practising certificate}
   held_by: person
@@ -187,6 +219,7 @@ cn-nurse-licence:
 cn-pharmacist-qualification:
   name: {zh-Hans: 执业药师资格证书, zh-Hant: 執業藥師資格證書, en: Pharmacist's qualification certificate}
   held_by: person
+  several: true
   spellings: [执业药师职业资格证书]
 cn-pharmacist-registration:
   name: {zh-Hans: 执业药师注册证, zh-Hant: 執業藥師註冊證, en: Pharmacist's registration certificate}
@@ -202,10 +235,12 @@ cn-lawyer-licence:
 cn-property-certificate:
   name: {zh-Hans: 不动产权证书, zh-Hant: 不動產權證書, en: Real property certificate}
   held_by: either
+  several: true
   spellings: [房产证, 房屋所有权证, 房屋产权证, 房地产权证, 不动产权属证书]
 cn-sea-use-certificate:
   name: {zh-Hans: 海域使用权证书, zh-Hant: 海域使用權證書, en: Certificate of the right to use a sea area}
   held_by: either
+  several: true
 cn-public-institution-certificate:
   name: {zh-Hans: 事业单位法人证书, zh-Hant: 事業單位法人證書, en: Certificate of a public institution}
   held_by: company
@@ -223,33 +258,42 @@ cn-credit-code-certificate:
 cn-food-business-licence:
   name: {zh-Hans: 食品经营许可证, zh-Hant: 食品經營許可證, en: Food business licence}
   held_by: either
+  several: true
 cn-food-production-licence:
   name: {zh-Hans: 食品生产许可证, zh-Hant: 食品生產許可證, en: Food production licence}
   held_by: company
+  several: true
 cn-drug-business-licence:
   name: {zh-Hans: 药品经营许可证, zh-Hant: 藥品經營許可證, en: Drug business licence}
   held_by: company
+  several: true
 cn-drug-production-licence:
   name: {zh-Hans: 药品生产许可证, zh-Hant: 藥品生產許可證, en: Drug production licence}
   held_by: company
 cn-medical-institution-licence:
   name: {zh-Hans: 医疗机构执业许可证, zh-Hant: 醫療機構執業許可證, en: Practising licence of a medical institution}
   held_by: company
+  several: true
 cn-law-firm-licence:
   name: {zh-Hans: 律师事务所执业许可证, zh-Hant: 律師事務所執業許可證, en: Practising licence of a law firm}
   held_by: company
 cn-road-transport-licence:
   name: {zh-Hans: 道路运输经营许可证, zh-Hant: 道路運輸經營許可證, en: Road transport business licence}
   held_by: either
+  several: true
 cn-land-planning-permit:
   name: {zh-Hans: 建设用地规划许可证, zh-Hant: 建設用地規劃許可證, en: Planning permit for construction land}
   held_by: either
+  several: true
 cn-project-planning-permit:
   name: {zh-Hans: 建设工程规划许可证, zh-Hant: 建設工程規劃許可證, en: Planning permit for a construction project}
   held_by: either
+  several: true
 cn-construction-permit:
   name: {zh-Hans: 建筑工程施工许可证, zh-Hant: 建築工程施工許可證, en: Construction permit}
   held_by: either
+  several: true
 cn-mining-licence:
   name: {zh-Hans: 采矿许可证, zh-Hant: 採礦許可證, en: Mining licence}
   held_by: either
+  several: true

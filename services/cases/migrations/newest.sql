@@ -980,6 +980,15 @@ ALTER TABLE result_downloads ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE result_links (
+    item text NOT NULL,
+    situation text NOT NULL,
+    effect text NOT NULL,
+    type text NOT NULL,
+    confirmed_by text NOT NULL,
+    confirmed_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE result_numbers (
     series text NOT NULL,
     last bigint NOT NULL,
@@ -1264,7 +1273,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0108');
+INSERT INTO alembic_version VALUES ('0109');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1542,6 +1551,9 @@ ALTER TABLE ONLY result_documents
 
 ALTER TABLE ONLY result_downloads
     ADD CONSTRAINT result_downloads_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY result_links
+    ADD CONSTRAINT result_links_pkey PRIMARY KEY (item, situation);
 
 ALTER TABLE ONLY result_numbers
     ADD CONSTRAINT result_numbers_pkey PRIMARY KEY (series);
