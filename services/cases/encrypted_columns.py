@@ -28,6 +28,7 @@ _DRAFTS = table("drafts", column("id", UUID(as_uuid=False)), column("content", L
 _FILES = table(
     "attachments", column("id", UUID(as_uuid=False)), column("name", LargeBinary), column("metadata", LargeBinary)
 )
+_ABSENT = table("absent_documents", column("id", UUID(as_uuid=False)), column("reason", LargeBinary))
 _FILERS = table("case_filers", column("number", Text), column("content", LargeBinary))
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
@@ -47,6 +48,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_FILES, "name", "id", encryption.FILES, associated_data=_by_id),
     # needed only until the upload is complete
     EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),
+    EncryptedColumn(_ABSENT, "reason", "id", encryption.FILES, associated_data=_by_id),
     EncryptedColumn(_FILERS, "content", "number", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),

@@ -119,6 +119,14 @@ CREATE TABLE abandoned_seals (
     next_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE absent_documents (
+    id uuid NOT NULL,
+    draft uuid,
+    number text,
+    document text NOT NULL,
+    reason bytea NOT NULL
+);
+
 CREATE TABLE account_differences (
     number text NOT NULL,
     item text NOT NULL,
@@ -472,6 +480,22 @@ CREATE TABLE declined_offers (
     declined_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE document_figures (
+    month date NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    document text NOT NULL,
+    outcome text NOT NULL,
+    count integer NOT NULL
+);
+
+CREATE TABLE document_figures_counted (
+    id boolean NOT NULL,
+    "position" bigint NOT NULL,
+    CONSTRAINT document_figures_counted_id_check CHECK (id)
+);
+
 CREATE TABLE document_links (
     name text NOT NULL,
     item text NOT NULL,
@@ -479,6 +503,16 @@ CREATE TABLE document_links (
     holder text NOT NULL,
     confirmed_by text NOT NULL,
     confirmed_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE document_outcomes (
+    number text NOT NULL,
+    month date NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    document text NOT NULL,
+    outcome text NOT NULL
 );
 
 CREATE TABLE document_types (
@@ -1273,7 +1307,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0109');
+INSERT INTO alembic_version VALUES ('0110');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1293,6 +1327,15 @@ INSERT INTO open_figures_counted VALUES (true, '-infinity');
 
 ALTER TABLE ONLY abandoned_seals
     ADD CONSTRAINT abandoned_seals_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY absent_documents
+    ADD CONSTRAINT absent_documents_draft_document_key UNIQUE (draft, document);
+
+ALTER TABLE ONLY absent_documents
+    ADD CONSTRAINT absent_documents_number_document_key UNIQUE (number, document);
+
+ALTER TABLE ONLY absent_documents
+    ADD CONSTRAINT absent_documents_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY account_differences
     ADD CONSTRAINT account_differences_pkey PRIMARY KEY (number, item);
@@ -1399,8 +1442,17 @@ ALTER TABLE ONLY declarations
 ALTER TABLE ONLY declined_offers
     ADD CONSTRAINT declined_offers_pkey PRIMARY KEY (subject, item);
 
+ALTER TABLE ONLY document_figures_counted
+    ADD CONSTRAINT document_figures_counted_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY document_figures
+    ADD CONSTRAINT document_figures_pkey PRIMARY KEY (item, month, department, region, document, outcome);
+
 ALTER TABLE ONLY document_links
     ADD CONSTRAINT document_links_pkey PRIMARY KEY (name, item);
+
+ALTER TABLE ONLY document_outcomes
+    ADD CONSTRAINT document_outcomes_pkey PRIMARY KEY (number, document);
 
 ALTER TABLE ONLY document_types
     ADD CONSTRAINT document_types_pkey PRIMARY KEY (code);
@@ -1859,6 +1911,9 @@ CREATE TRIGGER wake AFTER UPDATE ON catalogue_revision FOR EACH STATEMENT EXECUT
 CREATE TRIGGER wake AFTER INSERT ON registry_questions FOR EACH STATEMENT EXECUTE FUNCTION wake();
 
 CREATE TRIGGER withhold_ratings BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN ((new.type ~ '^case\.(rated|rating-changed|rectification-[a-z-]+)(\.|$)'::text)) EXECUTE FUNCTION drop_partner_delivery();
+
+ALTER TABLE ONLY absent_documents
+    ADD CONSTRAINT absent_documents_draft_fkey FOREIGN KEY (draft) REFERENCES drafts(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY attachments
     ADD CONSTRAINT attachments_draft_fkey FOREIGN KEY (draft) REFERENCES drafts(id) ON DELETE SET NULL;
