@@ -188,6 +188,7 @@ TABLES: Final[Tables] = {
     "finished_releases": NotPersonal(),
     "former_filters": NotPersonal(),
     "hall_days": NotPersonal(),
+    "guide_imports": NotPersonal(staff="created_by"),
     "imported_guides": NotPersonal(),
     "item_draft_history": NotPersonal(),
     "item_drafts": NotPersonal(staff="authors saved_by review"),

@@ -721,6 +721,20 @@ CREATE TABLE former_filters (
     changed_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+CREATE TABLE guide_imports (
+    id uuid NOT NULL,
+    created_by text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    options jsonb NOT NULL,
+    content bytea NOT NULL,
+    status text NOT NULL,
+    done integer DEFAULT 0 NOT NULL,
+    total integer DEFAULT 0 NOT NULL,
+    heartbeat_at timestamp with time zone DEFAULT now() NOT NULL,
+    report jsonb,
+    differences json[]
+);
+
 CREATE TABLE hall_days (
     hall text NOT NULL,
     day date NOT NULL,
@@ -1307,7 +1321,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0110');
+INSERT INTO alembic_version VALUES ('0111');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1513,6 +1527,9 @@ ALTER TABLE ONLY finished_releases
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY guide_imports
+    ADD CONSTRAINT guide_imports_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY hall_days
     ADD CONSTRAINT hall_days_pkey PRIMARY KEY (hall, day);
