@@ -356,6 +356,7 @@ CREATE TABLE cases (
     stated_company text,
     joint_item text,
     call_task text,
+    collection text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1084,7 +1085,7 @@ CREATE TABLE results (
     issuer_name jsonb,
     file_sha256 text,
     company jsonb,
-    CONSTRAINT results_check CHECK ((valid_until >= issued_on)),
+    valid_from date,
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
     CONSTRAINT results_decision_check CHECK ((decision = ANY (ARRAY['approved'::text, 'refused'::text]))),
@@ -1321,7 +1322,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0111');
+INSERT INTO alembic_version VALUES ('0112');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
