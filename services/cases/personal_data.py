@@ -192,6 +192,7 @@ TABLES: Final[Tables] = {
     "imported_guides": NotPersonal(),
     "item_draft_history": NotPersonal(),
     "item_drafts": NotPersonal(staff="authors saved_by review"),
+    "item_scheduled_changes": NotPersonal(staff="authors review"),
     "item_versions": NotPersonal(),
     "open_figures": NotPersonal(),
     "open_figures_counted": NotPersonal(),

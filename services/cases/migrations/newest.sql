@@ -791,6 +791,17 @@ CREATE TABLE item_drafts (
     review json
 );
 
+CREATE TABLE item_scheduled_changes (
+    code text NOT NULL,
+    revision integer NOT NULL,
+    department text NOT NULL,
+    source json NOT NULL,
+    base json NOT NULL,
+    base_versions jsonb NOT NULL,
+    authors text[] NOT NULL,
+    review json NOT NULL
+);
+
 CREATE TABLE item_versions (
     code text NOT NULL,
     version integer NOT NULL,
@@ -1322,7 +1333,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0112');
+INSERT INTO alembic_version VALUES ('0113');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1549,6 +1560,9 @@ ALTER TABLE ONLY item_draft_history
 
 ALTER TABLE ONLY item_drafts
     ADD CONSTRAINT item_drafts_pkey PRIMARY KEY (code);
+
+ALTER TABLE ONLY item_scheduled_changes
+    ADD CONSTRAINT item_scheduled_changes_pkey PRIMARY KEY (code, revision);
 
 ALTER TABLE ONLY item_versions
     ADD CONSTRAINT item_versions_pkey PRIMARY KEY (code, version);
