@@ -1046,7 +1046,9 @@ CREATE TABLE result_links (
     effect text NOT NULL,
     type text NOT NULL,
     confirmed_by text NOT NULL,
-    confirmed_at timestamp with time zone NOT NULL
+    confirmed_at timestamp with time zone NOT NULL,
+    is_unlimited boolean DEFAULT false NOT NULL,
+    is_handed_back boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE result_numbers (
@@ -1333,7 +1335,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0113');
+INSERT INTO alembic_version VALUES ('0114');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
