@@ -252,6 +252,14 @@ groups:
           summary: "Cases are overdue, and there is nobody to tell, neither in their department nor among the operators"
           runbook: docs/operate/run/runbook.md#escalationtonobody
 
+      - alert: ServiceWithoutOfficer
+        expr: max by (department, region) (onehall:known{metric="onehall_unstaffed_services"}) > 0
+        for: 5m
+        labels: { severity: ticket, process: notify }
+        annotations:
+          summary: "No officer works on the services of {{ $labels.department }} in {{ $labels.region }} ({{ $value }})"
+          runbook: docs/operate/run/runbook.md#servicewithoutofficer
+
       - alert: LettersLate
         expr: max(onehall:known{metric="onehall_letters_late"}) > 0
         labels: { severity: ticket, process: notify }

@@ -175,6 +175,7 @@ TABLES: Final[Tables] = {
     "decision_figures": NotPersonal(),
     "document_figures": NotPersonal(),
     "document_figures_counted": NotPersonal(),
+    "successors": NotPersonal(),
     "document_links": NotPersonal(staff="confirmed_by"),
     "document_types": NotPersonal(),
     "result_links": NotPersonal(staff="confirmed_by"),

@@ -12,6 +12,9 @@ deliveries = Counter(
 escalations_untold = Counter(
     "onehall_escalations_untold", "Attempts to escalate overdue work that found nobody to tell, not even an operator"
 )
+unstaffed_services = Gauge(
+    "onehall_unstaffed_services", "Services with applications or open cases, and no officer", ["department", "region"]
+)
 deliveries_pending = Gauge(
     "onehall_deliveries_pending", "Messages to people that wait to be sent, for the first time or again"
 )

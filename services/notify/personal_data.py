@@ -55,6 +55,7 @@ TABLES: Final[Tables] = {
     "bundle_parts": NotPersonal(),
     "city_copy": NotPersonal(),
     "company_names": NotPersonal(),
+    "unstaffed_offices": NotPersonal(),
     "escalations": NotPersonal(staff="told"),
     "message_texts": NotPersonal(staff="author"),
     "news_channels": NotPersonal(),

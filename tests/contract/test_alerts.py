@@ -100,6 +100,9 @@ INCIDENTS: Mapping[str, Incident] = {
     "AccessLogPruneFailed": Incident(gauge("identity", "onehall_access_log_prune_failed", 1), 122, "identity"),
     "LookReportsLate": Incident(gauge("identity", "onehall_look_reports_late", 2), 62, "identity"),
     "EscalationToNobody": Incident({series("notify", "onehall_escalations_untold_total"): steps((BEGIN, 1))}, 2),
+    "ServiceWithoutOfficer": Incident(
+        gauge("notify", "onehall_unstaffed_services", 2, department="health", region="511602"), 7, "notify"
+    ),
     "LettersLate": Incident(gauge("notify", "onehall_letters_late", 3), 1, "notify"),
     "NoRelayLeader": Incident(
         {series("relay-cases", "onehall_relay_leader", source="cases"): since(BEGIN, 0, before=1)}, 3, "relay-cases"

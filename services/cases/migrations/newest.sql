@@ -1228,6 +1228,14 @@ CREATE TABLE subscriptions (
     CONSTRAINT subscriptions_end_reason_check CHECK ((end_reason = ANY (ARRAY['owner'::text, 'agreement'::text, 'operator'::text])))
 );
 
+CREATE TABLE successors (
+    department text NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    successor text NOT NULL,
+    successor_name jsonb
+);
+
 CREATE TABLE system_choices (
     item text NOT NULL,
     system text NOT NULL
@@ -1335,7 +1343,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0114');
+INSERT INTO alembic_version VALUES ('0115');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1697,6 +1705,9 @@ ALTER TABLE ONLY step_records
 
 ALTER TABLE ONLY subscriptions
     ADD CONSTRAINT subscriptions_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY successors
+    ADD CONSTRAINT successors_pkey PRIMARY KEY (department, region, item);
 
 ALTER TABLE ONLY system_choices
     ADD CONSTRAINT system_choices_pkey PRIMARY KEY (item);

@@ -259,6 +259,13 @@ ALTER TABLE schedule ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE unstaffed_offices (
+    department text NOT NULL,
+    region text NOT NULL,
+    since timestamp with time zone NOT NULL,
+    is_reported boolean DEFAULT false NOT NULL
+);
+
 CREATE TABLE unsubscribe_tokens (
     subject text NOT NULL,
     topic text NOT NULL,
@@ -271,7 +278,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0034');
+INSERT INTO alembic_version VALUES ('0035');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -347,6 +354,9 @@ ALTER TABLE ONLY schedule
 
 ALTER TABLE ONLY schedule
     ADD CONSTRAINT schedule_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY unstaffed_offices
+    ADD CONSTRAINT unstaffed_offices_pkey PRIMARY KEY (department, region);
 
 ALTER TABLE ONLY unsubscribe_tokens
     ADD CONSTRAINT unsubscribe_tokens_pkey PRIMARY KEY (subject, topic);
