@@ -199,6 +199,7 @@ TABLES: Final[Tables] = {
     "open_figures_counted": NotPersonal(),
     "published_items": NotPersonal(),
     "registries": NotPersonal(),
+    "document_type_sources": NotPersonal(),
     "result_numbers": NotPersonal(),
     "shared_lists": NotPersonal(),
     "source_agreements": NotPersonal(),

@@ -173,6 +173,7 @@ CREATE TABLE attachments (
     uploaded_by text,
     is_private boolean DEFAULT false NOT NULL,
     is_swept boolean DEFAULT false NOT NULL,
+    is_reused boolean DEFAULT false NOT NULL,
     CONSTRAINT attachments_check CHECK ((received <= length)),
     CONSTRAINT attachments_check1 CHECK (((draft IS NULL) OR (number IS NULL))),
     CONSTRAINT attachments_length_check CHECK ((length >= 0)),
@@ -516,6 +517,12 @@ CREATE TABLE document_outcomes (
     outcome text NOT NULL
 );
 
+CREATE TABLE document_type_sources (
+    type text NOT NULL,
+    national_code text,
+    department text
+);
+
 CREATE TABLE document_types (
     code text NOT NULL,
     name jsonb NOT NULL
@@ -580,6 +587,7 @@ CREATE TABLE evidence (
     content bytea,
     draft uuid,
     asks_before smallint DEFAULT 0 NOT NULL,
+    is_instant boolean DEFAULT false NOT NULL,
     CONSTRAINT evidence_check CHECK (((status <> ALL (ARRAY['asked'::text, 'overdue'::text])) OR (due_at IS NOT NULL))),
     CONSTRAINT evidence_origin_check CHECK ((origin = ANY (ARRAY['certificate'::text, 'evidence'::text, 'joint'::text]))),
     CONSTRAINT evidence_owner CHECK (((num_nonnulls(number, draft) = 1) OR ((num_nonnulls(number, draft) = 0) AND (status = 'ended'::text) AND (content IS NULL)))),
@@ -1343,7 +1351,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0115');
+INSERT INTO alembic_version VALUES ('0116');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1489,6 +1497,9 @@ ALTER TABLE ONLY document_links
 
 ALTER TABLE ONLY document_outcomes
     ADD CONSTRAINT document_outcomes_pkey PRIMARY KEY (number, document);
+
+ALTER TABLE ONLY document_type_sources
+    ADD CONSTRAINT document_type_sources_pkey PRIMARY KEY (type);
 
 ALTER TABLE ONLY document_types
     ADD CONSTRAINT document_types_pkey PRIMARY KEY (code);
