@@ -134,18 +134,6 @@ properties:
         source: {enum: [applicant, department, platform]}
         # whether an electronic certificate serves as well as paper
         electronic: {type: boolean}
-      # what an approval does with a document of the type `code`. Services with an effect on one type are a family
-      effect: {enum: [issues, replaces, renews, ends, pays, decides]}
-      # the situations in which it does something else
-      situation_effects:
-        type: object
-        minProperties: 1
-        maxProperties: 500
-        additionalProperties: {enum: [issues, replaces, renews, ends, pays, decides]}
-      # the office takes back the paper that is replaced or ended
-      hand_back: {type: boolean}
-      # the officer is warned before a holder gets a second one
-      one_per_holder: {type: boolean}
         # any one of these papers serves; each stands in papers.yaml or is the result of an item
         proofs: {type: array, minItems: 1, maxItems: 10, uniqueItems: true, items: {$ref: "#/$defs/code"}}
         # whether it may follow after a provisional acceptance, and whether a commitment may stand in for it
@@ -259,6 +247,18 @@ properties:
       name: {$ref: "#/$defs/languages"}
       form: {enum: [certificate, decision, record, payment]}
       electronic: {type: boolean}
+      # what an approval does with a document of the type `code`. Services with an effect on one type are a family
+      effect: {enum: [issues, replaces, renews, ends, pays, decides]}
+      # the situations in which it does something else
+      situation_effects:
+        type: object
+        minProperties: 1
+        maxProperties: 500
+        additionalProperties: {enum: [issues, replaces, renews, ends, pays, decides]}
+      # the office takes back the paper that is replaced or ended
+      hand_back: {type: boolean}
+      # the officer is warned before a holder gets a second one
+      one_per_holder: {type: boolean}
       # how the citizen gets it; without it: a paper at the counter or by post, an electronic one by download as well
       delivery: {type: array, minItems: 1, uniqueItems: true, items: {enum: [download, counter, post]}}
       valid_months: {type: integer, minimum: 1, maximum: 1200}
