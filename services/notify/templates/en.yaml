@@ -986,7 +986,7 @@ security:
     invitation:
       subject: "Your staff account is ready: choose your password"
       body: "An account for your work was opened for you. Your user name is {{ username }}.\n\nOpen the page below within {{ days }} days and choose your password (or enter {{ code }} at {{ base_url }}/join). The link works once. Give it to nobody: whoever has it can use your account."
-      sms: "Your staff account is ready. Choose your password within {{ days }} days: {{ link }} Give this link to nobody."
+      sms: "Your staff account {{ username }} is ready. Choose your password within {{ days }} days: {{ link }} Give this link to nobody."
     recovery-cancelled:
       subject: "The recovery of your account was stopped"
       body: "The recovery of your account was stopped. Your password and all other settings have not changed."

@@ -977,7 +977,7 @@ security:
     invitation:
       subject: "您的工作账号已开通，请设置密码"
       body: "已为您开通工作账号，用户名是 {{ username }}。\n\n请在{{ days }}天内打开下面的页面设置密码（或在 {{ base_url }}/join 输入邀请码 {{ code }}）。链接只能使用一次。切勿转给他人：拿到链接的人都能使用您的账号。"
-      sms: "您的工作账号已开通，请在{{ days }}天内设置密码：{{ link }} 切勿将此链接告诉任何人。"
+      sms: "您的工作账号已开通，用户名是 {{ username }}。请在{{ days }}天内设置密码：{{ link }} 切勿将此链接告诉任何人。"
     recovery-cancelled:
       subject: "账号找回已停止"
       body: "您账号的找回已停止，密码和其他设置均未改变。"

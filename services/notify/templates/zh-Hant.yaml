@@ -977,7 +977,7 @@ security:
     invitation:
       subject: "您的工作帳號已開通，請設定密碼"
       body: "已為您開通工作帳號，用戶名稱是 {{ username }}。\n\n請在{{ days }}天內開啟下面的頁面設定密碼（或在 {{ base_url }}/join 輸入邀請碼 {{ code }}）。連結只能使用一次。切勿轉給他人：取得連結的人都能使用您的帳號。"
-      sms: "您的工作帳號已開通，請在{{ days }}天內設定密碼：{{ link }} 切勿將此連結告訴任何人。"
+      sms: "您的工作帳號已開通，用戶名稱是 {{ username }}。請在{{ days }}天內設定密碼：{{ link }} 切勿將此連結告訴任何人。"
     recovery-cancelled:
       subject: "帳號找回已停止"
       body: "您帳號的找回已停止，密碼和其他設定均沒有改變。"

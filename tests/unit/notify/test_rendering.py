@@ -254,7 +254,7 @@ def test_an_invitation_is_translated_and_has_its_link(is_short: bool) -> None:
         render_invitation(each, "abcd-efgh-jkmn", BASE_URL, "Wang", "wang2", is_short=is_short) for each in LOCALES
     ]
     assert len({text.body for text in texts}) == len(LOCALES)
-    assert all(f"{BASE_URL}/join/abcd-efgh-jkmn" in text.body and (is_short or "wang2" in text.body) for text in texts)
+    assert all(f"{BASE_URL}/join/abcd-efgh-jkmn" in text.body and "wang2" in text.body for text in texts)
 
 
 def test_every_change_has_words_of_its_own() -> None:
