@@ -21,11 +21,11 @@ from chassis.domain.calendars import published
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.util import clock
 from chassis.util.spreadsheets import table_reader
+from chassis.util.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
 from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
-from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import cache as catalogue_cache
@@ -116,7 +116,7 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
         for pairs in run.take(found.running, progress):
             if not is_dry:
                 click.echo(
-                    lines([["\t" + escape_formula(pair.legacy_number), "\t" + pair.number] for pair in pairs]), nl=False
+                    lines([[Identifier(pair.legacy_number), Identifier(pair.number)] for pair in pairs]), nl=False
                 )
     # the standard output is the list of numbers
     click.echo("\n".join(report.lines()).encode(errors="replace").decode(), err=True)

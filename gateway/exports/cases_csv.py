@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
-from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
+from chassis.util.spreadsheets.csv_writer import Identifier, lines, write_file
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
@@ -34,7 +34,7 @@ async def stream(
 
     If an RPC fails, the download is aborted, so that nobody takes a part for the whole list.
     """
-    yield (BYTE_ORDER_MARK + lines([COLUMNS])).encode()
+    yield write_file([COLUMNS])
     async for rows in read_pages(rpc, actor, filters, begin, end):
         yield lines([cells(row, translate, zone) for row in rows]).encode()
 
@@ -50,12 +50,10 @@ async def read_pages(
         cursor, is_over = page["next"], page["next"] is None
 
 
-def cells(row: Mapping[str, Any], translate: Catalogue, zone: ZoneInfo) -> list[str]:
-    """Return the cells of a row. The case number begins with a tab, so that a spreadsheet reads it as text: as a
-    number, the last of its 18 digits would be rounded away."""
+def cells(row: Mapping[str, Any], translate: Catalogue, zone: ZoneInfo) -> list[object]:
     values = {name: row.get(name) for name in COLUMNS} | {"item_name": translate.pick(row.get("item_name"))}
     values |= {name: _local(str(values[name]), zone) for name in _TIMES if values[name]}
-    return ["\t" + str(values.pop("number")), *(escape_formula(value) for value in values.values())]
+    return [Identifier(values.pop("number")), *values.values()]
 
 
 def _local(iso: str, zone: ZoneInfo) -> str:

@@ -25,12 +25,14 @@ _TOTAL: Final = (
     "(?:本页|本表|以上|总)?(?:合 *计|总 *计|小 *计|共 *计|累计|汇总|总数|总?记录总?数|总条数)(?![\u4e00-\u9fff]{3})"
 )
 _SIGNATURE: Final = re.compile(rf"(?:{_LABELS})(?:\(?(?:签字|签名|盖章|签章)\)?)?(?::|(?<=[人员字名章)])$)")
+# as in 单位（项目）基本信息变更
+_REST_OF_NAME: Final = r"\([^()签章]+\)[\u4e00-\u9fff]"
 _BEGINNING: Final = re.compile(
     f"{_TOTAL}"
     r"|(?:以上|本页|总)?(?:共有?|已选择|查询到|导出) ?(?:查询到|导出|记录)?:? ?[0-9,]+ ?[条件项行页个笔人]"
     "|第 ?[0-9]+ ?页"
     r"|\(?[0-9,]+ ?(?:rows?\b|行受影响|行记录|条记录)|(?:grand |sub)?total\b|page [0-9]"
-    rf"|\(?(?:{_LABELS})(?:签字|签名|盖章|签章)?(?:[ :()]|$)|\(?以下空白",
+    rf"|\(?(?:{_LABELS})(?:签字|签名|盖章|签章)?(?!{_REST_OF_NAME})(?:[ :()]|$)|\(?以下空白",
     re.IGNORECASE,
 )
 # a rule, a sentence, or the name of an office with the day

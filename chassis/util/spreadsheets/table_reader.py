@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import islice
 from typing import Any, Final
 
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum, ZipError
@@ -76,12 +77,44 @@ def _lines(encoded: bytes, separator: str) -> Iterator[Row]:
     text = io.TextIOWrapper(io.BytesIO(encoded), "utf-8", newline="")
     reader = csv.reader(text, strict=True, delimiter=separator)
     line = 0
+    width = 0
     try:
         for cells in reader:
+            if reader.line_num > line + 1 and _contains_rows(cells, separator, width):
+                raise BrokenTable(
+                    line + 1,
+                    f'a quotation mark (") here and one in line {reader.line_num} join the rows between them into one'
+                    " cell; remove both, or save the list as .xlsx if this is one cell",
+                )
+            width = len(cells) or width
             yield line + 1, cells
             line = reader.line_num
     except csv.Error as error:
         raise BrokenTable(line + 1, f"this is not valid CSV: {error}") from error
+
+
+def _contains_rows(cells: list[str], separator: str, width: int) -> bool:
+    """Return whether most lines of a row would be rows of `width` cells by themselves. Programs that quote nothing
+    cause this when one text begins with a quotation mark, and a later one ends with one."""
+    unquoted = separator.join(cell if "\n" in cell or "\r" in cell else "-" for cell in cells)
+    widths = [line.count(separator) + 1 for line in unquoted.splitlines() if line.strip()]
+    return width > 1 and widths.count(width) > max(1, len(widths) / 2)
+
+
+def read_ahead(rows: Iterator[Row], count: int) -> tuple[list[Row], Iterator[Row]]:
+    """Return the first rows, and the rest. An error among the first is raised by the rest, because the reader may yet
+    choose another separator."""
+    first: list[Row] = []
+    try:
+        first.extend(islice(rows, count))
+    except BrokenTable as broken:
+        return first, _failing(broken)
+    return first, rows
+
+
+def _failing(error: BrokenTable) -> Iterator[Row]:
+    yield from ()
+    raise error
 
 
 def _sheets(content: bytes, shows_errors: bool) -> Iterator[Sheet]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import re
 from collections.abc import Iterable
 from itertools import islice
@@ -13,7 +11,7 @@ from typing import Any, Final
 import click
 
 from chassis.domain import shared_option_lists
-from chassis.util.spreadsheets import cells, table_reader
+from chassis.util.spreadsheets import cells, csv_writer, table_reader
 from chassis.util.spreadsheets.table_reader import BrokenTable, Row
 from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
@@ -49,10 +47,8 @@ def show_lists(code: str | None) -> None:
         return
     click.Choice(shared_option_lists.codes()).convert(code, None, None)
     rows = ([*map(each["name"].get, LANGUAGES), each.get("code")] for each in shared_option_lists.get(code).entries)
-    table = io.StringIO()
-    csv.writer(table).writerows([[each[0] for each in _HEADINGS.values()], *map(_without_derived, rows)])
-    # Excel reads UTF-8 only with a byte order mark
-    click.echo(table.getvalue().encode("utf-8-sig"), nl=False)
+    header = [spellings[0] for spellings in _HEADINGS.values()]
+    click.echo(csv_writer.write_file([header, *map(_without_derived, rows)]), nl=False)
 
 
 def _without_derived(row: list[Any]) -> list[Any]:
@@ -132,7 +128,7 @@ def _cells_of(rows: Iterable[Row], columns: dict[str, int], width: int | None) -
         if width and any(row[width:]):
             raise BrokenTable(line, _translate("more cells than headings; put a name with a comma in quotation marks"))
         texts = {key: typed.text(cells.folded(row[index])) for key, index in columns.items() if index < len(row)}
-        found[line] = {key: text for key, text in texts.items() if text}
+        found[line] = {key: csv_writer.unescape_formula(text) for key, text in texts.items() if text}
     return found
 
 

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from chassis.util.spreadsheets import cells, table_reader
+from chassis.util.spreadsheets import cells, csv_writer, table_reader
 from chassis.util.spreadsheets.table_reader import BrokenTable
 from cli.common.i18n import translate
 from onehall.contracts.questions.form import Holder
@@ -37,18 +35,15 @@ def list_type_names(row: Row, links: Links) -> list[str]:
 
 
 def write_sheet(rows: Iterable[Row], links: Links) -> bytes:
-    table = io.StringIO()
-    writer = csv.writer(table)
-    writer.writerow([*_READ, "状态", "材料数", "事项举例"])
+    table = [[*_READ, "状态", "材料数", "事项举例"]]
     for row in rows:
         types = list_type_names(row, links)
         holder = _HOLDERS[row.link.holder] if types else ""
         # the bar at the end keeps Excel from rounding a code that has only digits
         items = "".join(f"{item}|" for item in row.items if row.is_exception)
         notes = [_STATES[row.state], str(len(row.materials)), row.materials[0].service_name]
-        writer.writerow(map(_as_text, [row.names[0], "|".join(types), holder, "", items, *notes]))
-    # Excel reads UTF-8 only with a byte order mark
-    return table.getvalue().encode("utf-8-sig")
+        table.append([row.names[0], "|".join(types), holder, "", items, *notes])
+    return csv_writer.write_file(table)
 
 
 class SheetReader:
@@ -110,7 +105,7 @@ def _read_answered_rows(content: bytes) -> Iterator[tuple[int, dict[str, str]]]:
         if not set(_READ) <= set(headings):
             continue
         for line, values in table.rows:
-            texts = (cells.folded(value).removeprefix("'") for value in values)
+            texts = (csv_writer.unescape_formula(cells.folded(value)) for value in values)
             row = dict.fromkeys(_READ, "") | dict(zip(headings, texts, strict=False))
             if row["确认"]:
                 yield line, row
@@ -120,8 +115,3 @@ def _read_answered_rows(content: bytes) -> Iterator[tuple[int, dict[str, str]]]:
 
 def _split(cell: str) -> list[str]:
     return [part.strip() for part in cell.replace("｜", "|").split("|") if part.strip()]
-
-
-def _as_text(cell: str) -> str:
-    """Keep a spreadsheet from running a name as a formula."""
-    return f"'{cell}" if cell.startswith(("=", "+", "-", "@", "'")) else cell

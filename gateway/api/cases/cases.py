@@ -9,6 +9,7 @@ from fastapi import Header, Query, Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 
 from chassis.domain.case_responses import CaseView
+from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
@@ -30,7 +31,6 @@ from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
 from gateway.exports import cases_csv
-from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.problems import catalogue_for
 from gateway.rpc_methods import cases

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from gateway.exports.csv_rows import BYTE_ORDER_MARK, escape_formula, lines
+from chassis.util.spreadsheets.csv_writer import write_file
 from gateway.exports.statistics.queries import LISTS, PublicStatistics
 from gateway.i18n import Catalogue
 
@@ -30,10 +30,10 @@ def to_csv(statistics: PublicStatistics, translate: Catalogue) -> bytes:
             _cells(statistics, row, member, row[member], statistics.name(kind, row[member], translate))
             for row in counted[kind]
         ]
-    return (BYTE_ORDER_MARK + lines([COLUMNS, *rows])).encode()
+    return write_file([COLUMNS, *rows])
 
 
-def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: str, name: str) -> list[str]:
+def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: str, name: str) -> list[object]:
     smallest = statistics.counted["smallest_count"]
     counts = [row["rated"], *(row["scores"][score] for score in SCORES), row["bad"]]
 
@@ -41,9 +41,7 @@ def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: 
         return f"<{smallest}" if count is None else str(count)
 
     return [
-        *map(
-            escape_formula, (statistics.counted["from"], statistics.counted["until"], by, code, name, row.get("rank"))
-        ),
+        *(statistics.counted["from"], statistics.counted["until"], by, code, name, row.get("rank")),
         *map(counted, counts),
         *(_share(row, each) for each in SHARES),
         counted(row["by_default"]),

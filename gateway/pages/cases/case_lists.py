@@ -13,10 +13,10 @@ from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.case_responses import CaseList, CaseRow
+from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv, cases_xlsx
-from gateway.exports.csv_rows import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
 from gateway.pages.cases import company_todos, todo_links

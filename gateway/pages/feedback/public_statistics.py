@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response
 
-from gateway.exports.csv_rows import MEDIA_TYPE
+from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
 from gateway.exports.statistics.queries import LISTS, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment

@@ -20,7 +20,7 @@ from services.cases.catalogue.data_import.time_limit_parser import read_limits
 
 # the limits of `item-schema.yaml`
 _MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
-_AMOUNT: Final = re.compile(r"(?:¥|人民币)?([0-9]{1,9}(?:\.[0-9]{1,2})?)元?")
+_AMOUNT: Final = re.compile(r"(?:¥|人民币)?((?:[0-9]{1,9}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,2})(?:\.[0-9]{1,2})?)元?")
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
 _NO_SITUATION: Final = "以上都不是"
 
@@ -96,7 +96,7 @@ class GuideContents:
         written = fees[0][1]
         found = _AMOUNT.fullmatch("0" if meaning_of("is_fee", written) == "free" else word(plain_code(written)))
         if found and len(fees) == 1:
-            amount = Decimal(found[1])
+            amount = Decimal(found[1].replace(",", ""))
             if charge != ("free" if amount else "charged"):
                 self._report.note_reading(head.line, "fee", written, f"¥{amount:.2f}")
                 return f"{amount:.2f}" if amount else 0, ""

@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from itertools import chain, islice, zip_longest
+from itertools import chain, zip_longest
 from typing import Final
 
 from chassis.util.spreadsheets import table_reader
@@ -108,12 +108,7 @@ class TableReader:
         """Return the row with most known headings, and the rows below it."""
         # spreadsheet programs save empty rows below a list as lines of commas
         rows: Iterator[table_reader.Row] = (row for row in reading.rows if any(map(str.strip, row[1])))
-        first: list[table_reader.Row] = []
-        try:
-            first.extend(islice(rows, _HEADER_ROWS))
-        except BrokenTable as broken:
-            # the file may still be readable with another separator
-            rows = _failing(broken)
+        first, rows = table_reader.read_ahead(rows, _HEADER_ROWS)
         best = Table(Line(name, 1), [])
         for number, cells in first:
             candidates = [best, self._header(Line(name, number), cells)]
@@ -165,11 +160,13 @@ class TableReader:
         # Excel leaves out empty cells at the end of a line, and other programs add some
         min_cells = max(table.columns.get(column, 0) for column in CORE) + 1
         above: dict[int, str] = {}
-        for number, written in rows:
+        # printed lists have a header on each page
+        first, rest = table_reader.read_ahead((row for row in rows if row[1] != table.headings), MAX_ROWS + 1)
+        # counting rows is much quicker than cleaning their cells
+        if table.columns and len(first) > MAX_ROWS and not is_footer(first[-1][1]):
+            raise self._too_many_rows(first[-1][0])
+        for number, written in chain(first, rest):
             line = Line(table.line.table, number)
-            # printed lists have a header on each page
-            if written == table.headings:
-                continue
             cells = [above.get(at, "") if _DITTO.fullmatch(cell) else cell for at, cell in enumerate(written)]
             filled.update(index for index, cell in enumerate(cells[:width]) if cell.strip())
             picked = {
@@ -188,7 +185,7 @@ class TableReader:
                 is_service = not picked.keys().isdisjoint(NAMES)
                 above |= {at: cell for at, cell in enumerate(cells) if is_service or cell.strip()}
             if max(len(table.rows), len(self._report.skipped) - skipped) > MAX_ROWS:
-                raise BrokenTable(number, self._report.text("more than {count:,} rows; split the list", count=MAX_ROWS))
+                raise self._too_many_rows(number)
         columns = {index: column for column, index in table.columns.items()}
         columns |= dict.fromkeys(table.more_materials, "material")
         self._report.headings[table.line.table] = [
@@ -198,6 +195,9 @@ class TableReader:
         ]
         for column in sorted(table.twice.difference(CORE)):
             self._report.warn(table.line, "{column} is there twice; the first one is read", column=label_of(column))
+
+    def _too_many_rows(self, line: int) -> BrokenTable:
+        return BrokenTable(line, self._report.text("more than {count:,} rows; split the list", count=MAX_ROWS))
 
     def _rows_of(self, table: Table, row: Row, cells: list[str]) -> Iterator[Row]:
         """Yield a row once for each column with a material, such as 材料1 and 材料2."""
@@ -255,8 +255,3 @@ def _is_footer(picked: dict[str, str], cells: list[str]) -> bool:
     if is_service or (is_detail and (len(texts) > 1 or len(picked) == 1)):
         return is_labelled(cells)
     return is_footer(cells)
-
-
-def _failing(error: BrokenTable) -> Iterator[table_reader.Row]:
-    yield from ()
-    raise error

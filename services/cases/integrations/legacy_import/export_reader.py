@@ -141,6 +141,8 @@ class _File:
             raise BrokenTable(0, "this is not valid CSV")
         best = max(found, key=lambda sheet: sheet.header.rank)
         if best.header.missing:
+            # an error in the first lines is the better explanation
+            next(best.table.rows, None)
             raise BrokenTable(best.first[best.header.at][0] if best.header.indexes else 0, best.header.error_message)
         # a text is one table, and only one separator is right
         sheets = [best] if best.table.is_text else [each for each in found if each.first or each.table.is_hidden]
@@ -167,23 +169,24 @@ class _File:
 
     def _sheets(self, content: bytes) -> Iterator[_Sheet]:
         for table in tables(content):
-            try:
-                first = list(islice(_filled(table), ROWS))
-            except BrokenTable:
-                if not table.is_text:
-                    raise
-                # the file may still be readable with another separator
-                continue
-            yield _Sheet(find_header(first, self.columns), first, table)
+            if table.is_text:
+                first, rest = table_reader.read_ahead(_filled(table), ROWS)
+            else:
+                rest = _filled(table)
+                first = list(islice(rest, ROWS))
+            yield _Sheet(find_header(first, self.columns), first, replace(table, rows=rest))
 
     def _read_rows(self, sheet: _Sheet) -> None:
         header, titles = sheet.header, sheet.first[sheet.header.at][1]
         self.export.rows.setdefault(header.table, [])
         self._name_ignored(header, titles)
-        for line, cells in chain(sheet.first[header.at + 1 :], _filled(sheet.table)):
-            # printed lists repeat the header on each page
-            if cells == titles:
-                continue
+        # printed lists repeat the header on each page
+        rows = (row for row in chain(sheet.first[header.at + 1 :], sheet.table.rows) if row[1] != titles)
+        first, rest = table_reader.read_ahead(rows, MAX_ROWS + 1)
+        # counting rows is much quicker than converting their cells
+        if len(first) > MAX_ROWS and not header.reason_to_skip(first[-1][1]):
+            raise TooManyRows
+        for line, cells in chain(first, rest):
             if reason := header.reason_to_skip(cells):
                 self.remark(line, f"skipped: {reason}")
             elif sheet.table.is_text and (len(cells) < header.min_cells or any(map(str.strip, cells[len(titles) :]))):

@@ -71,6 +71,13 @@ def test_a_printed_list_imports_unchanged_and_a_city_can_add_to_a_shipped_one(ru
     assert "临江银行" in run("lists", "banks")[1]
 
 
+def test_a_printed_list_escapes_formulas_and_imports_unchanged(run, load):
+    load("名称\n=1+1\n-20℃冷库\n")
+    printed = run("lists", "schools")[1]
+    assert [line.split(",")[0][:3] for line in printed.splitlines()[1:]] == ["'=1", "'-2"]
+    assert "not changed" in load(printed)[1]
+
+
 def test_a_workbook_may_have_a_title_and_other_columns(run):
     with xlsxwriter.Workbook("schools.xlsx") as book:
         sheet = book.add_worksheet()

@@ -17,6 +17,7 @@ from chassis.util.chinese_scripts import to_simplified, to_traditional
 from chassis.util.spreadsheets.table_reader import tables
 from onehall.contracts.filters import is_part
 from services.cases.catalogue.data_import import sheet_reader as list_tables
+from services.cases.catalogue.data_import.columns import ColumnMapping
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList
 from services.cases.catalogue.validation import item_rules
@@ -477,7 +478,7 @@ def test_an_item_that_was_stored_without_its_zeros_is_recognised():
 def test_a_list_that_is_too_long_is_refused_before_any_row_is_checked(monkeypatch):
     monkeypatch.setattr(list_tables, "MAX_ROWS", 3)
     assert len(imported(as_csv(rows(3)) + "合计,3".encode())) == 3
-    monkeypatch.setattr(ListReader, "_source", None)
+    monkeypatch.setattr(list_tables.TableReader, "_clean", None)
     assert errors_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
 
 
@@ -531,3 +532,31 @@ def test_text_is_converted_between_simplified_and_traditional():
 def test_characters_of_older_systems_get_their_own_code_points():
     item = imported(as_csv([rows(1)[0] | {"name": "\ue863村 设立许可"}]))[0]
     assert item["name"]["zh-Hans"] == "\u4dae村 设立许可"
+
+
+@pytest.mark.parametrize(("opens", "closes"), [(1, 2), (1, 5), (30, 33)])
+def test_rows_between_stray_quotation_marks_are_refused_with_their_lines(opens, closes):
+    records = rows(40)
+    records[opens] |= {"name": "OPENS"}
+    records[closes] |= {"name": "CLOSES"}
+    content = as_csv(records).replace(b"OPENS", '"加急”'.encode()).replace(b"CLOSES", '“已联系"'.encode())
+    ((line, reason),) = errors_of(content)
+    assert line == opens + 2
+    assert f"line {closes + 2}" in reason
+
+
+def test_a_quoted_cell_may_have_lines_with_commas():
+    assert len(imported(as_csv([row | {"main_item": "a, b\nc, d, e\nf"} for row in rows(3)]))) == 3
+
+
+def test_a_name_may_begin_like_a_label():
+    names = ["单位（项目）基本信息变更", "负责人（法定代表人）变更"]
+    content = "\n".join(["事项名称", *names, "单位（盖章）广安区民政局", "填表人（签字）蒋丽"]).encode()
+    read = ListReader(ColumnMapping(always={"department": "民政局", "region": "511602"})).read([("list", content)])
+    assert [source["name"] for source in read.sources] == names
+
+
+@pytest.mark.parametrize(("fee", "read"), [("1,200.50", "1200.50"), ("￥1，200元", "1200.00"), ("10,20", None)])
+def test_a_fee_may_have_thousands_separators(fee, read):
+    content = f'事项名称,实施主体,行政区划代码,收费标准\n占道许可,民政局,511602,"{fee}"'.encode()
+    assert ListReader().read([("list", content)]).sources[0].get("fee") == read

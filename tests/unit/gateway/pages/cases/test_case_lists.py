@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from chassis.util.spreadsheets.csv_writer import FORMULA, lines
 from gateway.exports import cases_csv as rows
-from gateway.exports.csv_rows import FORMULA
 from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
@@ -72,7 +72,7 @@ def test_csv_export_paginates_through_the_list_into_one_file() -> None:
 def test_cells_are_escaped_against_formula_injection(begin: str) -> None:
     text = f'{begin}HYPERLINK("http://evil.example","x")'
     row = ROW | {"item_name": {"zh-Hans": text}, "department": text, "region": 5}
-    cells = rows.cells(row, CATALOGUES["zh-Hans"], SHANGHAI)
+    (cells,) = csv.reader([lines([rows.cells(row, CATALOGUES["zh-Hans"], SHANGHAI)])])
     assert not [cell for cell in cells[1:] if cell.startswith(FORMULA)]
     assert cells[0] == f"\t{NUMBER}"
 
