@@ -12,6 +12,7 @@ import logging
 from typing import TYPE_CHECKING, Final
 
 from chassis.domain import shared_option_lists
+from chassis.domain.region_code import RegionCode, are_different_townships
 from chassis.util.poll_intervals import scaled
 from gateway.rpc_methods import cases
 from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
@@ -67,7 +68,7 @@ class CurrentCity:
         return self.city is not UNKNOWN
 
     def region(self, code: str | None) -> Region | None:
-        return self._regions.get(code or "")
+        return RegionCode(code or "").find_in(self._regions)
 
     def department(self, code: str | None) -> Department | None:
         return self._departments.get(code or "")
@@ -86,6 +87,7 @@ class CurrentCity:
             for hall in self.open_halls
             for line in hall.get("lines", ())
             if (not region or is_within(region, hall["region"]))
+            and not are_different_townships(RegionCode(region).township, RegionCode(hall["region"]).township)
             and department in (hall.get("departments") or [department])
         )
 
@@ -122,6 +124,7 @@ def use(city: City) -> None:
     global _current
     _current = CurrentCity(city)
     shared_option_lists.use(city.get("lists", {}))
+    shared_option_lists.use_regions(city["directory"]["regions"])
 
 
 async def refresh(rpc: Calls) -> None:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable
-from functools import cache
+from collections.abc import Callable, Iterable
 from typing import Final
 
-from onehall.contracts.city import ListEntry, Text
+from chassis.domain import national_regions
+from chassis.domain.region_code import RegionCode
+from onehall.contracts.city import ListEntry, Region, Text
 from onehall.contracts.countries import COUNTRIES, MAINLAND
 
 ETHNIC_GROUPS: Final = """
@@ -55,31 +55,40 @@ _REGIONS_OF_CHINA: Final = {
     "TWN": ("中国台湾", "Taiwan, China"),
 }
 """As official forms name them under 国家（地区）."""
-_HEADING: Final = re.compile("市辖区|.*直辖.*")
-"""Rows of GB/T 2260 that only group others."""
-
-
-@cache
-def national_regions() -> dict[str, str]:
-    """Return today's names by their codes. The table also has former ones, with their years: `[1983-1988]九台县`."""
-    from stdnum import numdb
-
-    return {
-        province + county: found[1]
-        for _, province, _, _, counties in numdb.get("cn/loc").prefixes
-        for _, county, _, names, _ in counties
-        for name in names["county"].split(",")
-        if (found := re.fullmatch(r"(?:\[\d*-\])?(\w{2,})", name))
-    }
+_CLOSED_SINCE: Final = "2020"
+"""Regions that have ended since then are still valid answers, because documents bear their names."""
+_MISSPELT_REGIONS: Final = (
+    "湖北省林区神农架林区",
+    "湖北省随州市",
+    *(f"黑龙江省大兴安岭地区{name}" for name in ("加格達奇區", "松嶺區", "新林區", "呼中區")),
+)
+"""Release 0.5 offered these, so drafts and clients may have them."""
 
 
 def _regions() -> list[ListEntry]:
     """Return the regions that have no smaller ones, with province and city, because many districts share a name."""
-    names = {code: name for code, name in national_regions().items() if not _HEADING.fullmatch(name)}
-    paths = {code: list(dict.fromkeys((f"{code[:2]}0000", f"{code[:4]}00", code))) for code in names}
-    parents = {each for path in paths.values() for each in path[:-1]}
-    full = {"".join(names.get(each, "") for each in path): code for code, path in paths.items() if code not in parents}
-    return [{"name": _text(name), "code": code} for name, code in full.items()]
+    rows = [row for row in national_regions.list_rows() if not national_regions.is_heading(row.name)]
+    parents = {parent for row in rows if not row.ended for parent in RegionCode(row.code).parents}
+    offered = {}
+    closed = dict.fromkeys(_MISSPELT_REGIONS)
+    for row in rows:
+        if not row.ended and row.code not in parents:
+            offered[national_regions.full_name(row.code, row.name)] = row.code
+        elif row.ended.isdigit() and row.ended >= _CLOSED_SINCE:
+            closed[national_regions.full_name(row.code, row.name)] = None
+    entries = [ListEntry(name=_text(name), code=code) for name, code in offered.items()]
+    return entries + [ListEntry(name=_text(name), closed=True) for name in closed if name not in offered]
+
+
+def with_own_regions(entries: list[ListEntry], own: Iterable[Region]) -> list[ListEntry]:
+    """Add the districts and zones of the city's directory that the national table lacks."""
+    by_name = {entry["name"]["zh-Hans"]: entry for entry in entries}
+    for region in own:
+        code = RegionCode(region["code"])
+        if code.township is None and code.county not in national_regions.latest_names():
+            name = national_regions.full_name(code.county, region["name"]["zh-Hans"])
+            by_name.setdefault(name, ListEntry(name=_text(name), code=code.county, closed=bool(region.get("closed"))))
+    return list(by_name.values())
 
 
 def _countries() -> list[ListEntry]:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from typing import Final
 
-from chassis.domain.builtin_option_lists import national_regions
+from chassis.domain import national_regions
 from onehall.contracts.city import ListEntry
 from onehall.contracts.countries import COUNTRIES
 
@@ -81,7 +81,7 @@ def _region_aliases(entry: ListEntry) -> Iterator[str]:
 @cache
 def _all_regions() -> str:
     """Cities count too, although they are no entries, because a short name may mean one of them."""
-    return " " + " ".join(national_regions().values())
+    return " " + " ".join(national_regions.current_names().values())
 
 
 def _bank_aliases(entry: ListEntry) -> Iterator[str]:

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any, Final, Self
 
 from chassis.domain.opening_hours import format_hours
+from chassis.domain.region_code import RegionCode
 from chassis.util import clock
 from onehall.contracts import city
 
@@ -51,6 +52,7 @@ class Hall:
     is_closed: bool = False
     lines: dict[str, city.Line] = field(default_factory=dict)
     machine_calls: bool = False
+    township: str | None = None
 
     def hosts(self, department: str) -> bool:
         return not self.is_closed and (not self.departments or department in self.departments)
@@ -101,6 +103,10 @@ class Places:
         known = self.halls.get(hall or "")
         return known.region if known else None
 
+    def township_of(self, hall: str | None) -> str | None:
+        known = self.halls.get(hall or "")
+        return known.township if known else None
+
     def regions_of(self, department: str) -> list[str]:
         """Return the regions in which a department has an office, in the order of the directory."""
         return list(self._offices.get(department, ()))
@@ -117,20 +123,21 @@ class Places:
 
 
 def _hall(entry: city.Hall) -> Hall:
-    # townships count as a part of their county (`contracts.regions`)
-    region, departments = entry["region"][:6], tuple(entry.get("departments", ()))
+    region = RegionCode(entry["region"])
+    departments = tuple(entry.get("departments", ()))
     lines = {line["letter"]: line.copy() for line in entry.get("lines", ())}
     for line in lines.values():
         line.setdefault("opening", entry.get("opening") or {"periods": []})
     return Hall(
         entry["code"],
-        region,
+        region.county,
         entry["name"],
         contact_of(entry),
         departments,
         entry.get("closed", False),
         lines,
         entry.get("machine_calls", False),
+        region.township,
     )
 
 

@@ -11,10 +11,14 @@ import re
 import unicodedata
 from collections.abc import Mapping
 from functools import cache, cached_property
+from typing import Any, Final
 
-from chassis.domain.builtin_option_lists import SHIPPED
+from chassis.domain.builtin_option_lists import SHIPPED, with_own_regions
 from chassis.domain.option_list_aliases import ALIASES, Aliases
-from onehall.contracts.city import ListEntry
+from onehall.contracts.city import ListEntry, Region
+
+OTHER: Final = "其他"
+"""The answer "not in the list" of a field with `x-list-other`."""
 
 
 class ChoiceList:
@@ -61,6 +65,12 @@ class ChoiceList:
         ]
 
     @cached_property
+    def with_other(self) -> ChoiceList:
+        listed = [entry for entry in self.with_closed if entry["name"]["zh-Hans"] != OTHER]
+        other = ListEntry(name={"zh-Hans": OTHER, "zh-Hant": OTHER, "en": "Other"})
+        return ChoiceList([*listed, other], self._aliases)
+
+    @cached_property
     def _keys(self) -> dict[str, set[str]]:
         return {
             each["name"]["zh-Hans"]: {search_key(text) for text in (*each["name"].values(), each.get("code")) if text}
@@ -95,12 +105,26 @@ def search_key(text: str) -> str:
 
 
 _own: dict[str, ChoiceList] = {}
+_own_regions: list[Region] = []
 
 
 def use(lists: Mapping[str, list[ListEntry]]) -> None:
     """Make these the city's own lists."""
     global _own
     _own = {code: ChoiceList(entries, ALIASES.get(code)) for code, entries in lists.items()}
+
+
+def use_regions(regions: list[Region]) -> None:
+    """Add the regions of the city's directory to the shipped list `regions`."""
+    global _own_regions
+    if regions != _own_regions:
+        _own_regions = regions
+        _shipped.cache_clear()
+
+
+def of_field(schema: Mapping[str, Any]) -> ChoiceList:
+    found = get(schema.get("x-list", ""))
+    return found.with_other if schema.get("x-list-other") else found
 
 
 def codes() -> list[str]:
@@ -114,4 +138,12 @@ def get(code: str) -> ChoiceList:
 
 @cache
 def _shipped(code: str) -> ChoiceList:
-    return ChoiceList(SHIPPED[code](), ALIASES.get(code))
+    entries = _shipped_entries(code)
+    if code == "regions":
+        entries = with_own_regions(entries, _own_regions)
+    return ChoiceList(entries, ALIASES.get(code))
+
+
+@cache
+def _shipped_entries(code: str) -> list[ListEntry]:
+    return SHIPPED[code]()

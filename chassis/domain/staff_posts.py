@@ -58,7 +58,13 @@ class Post:
         """Return this member of staff as an actor, so that the rules of a service can be applied to them."""
         region = places.region_of(self.hall)
         return Actor(
-            self.account, client="", roles=self.roles, department=self.department, hall=self.hall, region=region
+            self.account,
+            client="",
+            roles=self.roles,
+            department=self.department,
+            hall=self.hall,
+            region=region,
+            township=places.township_of(self.hall),
         )
 
 

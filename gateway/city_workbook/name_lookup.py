@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable, Iterator
-from functools import cache
+from collections.abc import Iterable
 from typing import Any, Final
 
-from stdnum import numdb
-
-from chassis.domain import department_codes
+from chassis.domain import department_codes, national_regions
+from chassis.domain.region_code import RegionCode
 from chassis.util.spreadsheets.cells import plain_code, word
 from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
 
@@ -21,7 +19,6 @@ _LEVEL_END: Final = re.compile("(?<=..[省市区县州盟])(?=..)")
 # 市场监督管理局, 市政工程局 and 区域合作局 begin with no place
 _LEVEL: Final = re.compile("^(?:县|区(?!域)|市(?![场容域]|政(?![府务])|民(?![政族宗])))(?=..)")
 _WITH_CODE: Final = re.compile(r".*\(([^()]+)\)")
-_ENDED: Final = re.compile(r"\[[0-9]*-[0-9]+\]")
 _MIN_DEPARTMENT: Final = 3
 
 
@@ -127,29 +124,9 @@ def hall_code(name: str, region: str) -> str:
 
 def short_region_code(typed: str) -> str:
     """Return a code without the zeros with which statistical lists fill it up to nine or twelve digits."""
-    return re.sub("^([0-9]{6}(?:[0-9]{3})??)(?:000){1,2}$", r"\1", plain_code(typed))
+    return RegionCode(plain_code(typed)).short
 
 
 def listed_codes(name: str) -> list[str]:
     """Return the codes of the regions that have this name in the national list (GB/T 2260)."""
-    return _listed().get(word(name), [])
-
-
-@cache
-def _listed() -> dict[str, list[str]]:
-    names = dict(_national_list())
-    codes: dict[str, list[str]] = {}
-    for code, name in names.items():
-        province, city = (names.get(each, "") if each != code else "" for each in (f"{code[:2]}0000", f"{code[:4]}00"))
-        for spelling in {name, city + name, province + name, province + city + name}:
-            codes.setdefault(spelling, []).append(code)
-    return codes
-
-
-def _national_list() -> Iterator[tuple[str, str]]:
-    for _, province, _, _, counties in numdb.get("cn/loc").prefixes:
-        for _, county, _, properties, _ in counties:
-            # such as `[1983-1999]郊区,[2000-]赛罕区`
-            for name in properties["county"].split(","):
-                if not _ENDED.match(name):
-                    yield province + county, name.rpartition("]")[2]
+    return national_regions.find_codes(word(name))

@@ -98,7 +98,7 @@ class Actor:
       do what the person may do, or only what `mandate` says.
     - `hall`: where the clerk or officer works who makes the request. It gives no right.
     - `region`: the region of this hall, if it has one. It comes from the services and not from the request, and limits
-      what staff may do.
+      what staff may do. For a hall in a township it is the county, and `township` has the nine digits.
     - `checks`: how the identity of the person was checked at the counter (`CHECKS`).
     - `program`: the department's own system that acts in the name of this official. It comes from the service `cases`
       and not from the request.
@@ -127,6 +127,7 @@ class Actor:
     program: str | None = None
     represents: tuple[str, ...] = ()
     visitor: str | None = None
+    township: str | None = None
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says

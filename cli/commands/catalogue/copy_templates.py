@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from difflib import get_close_matches
@@ -13,7 +12,7 @@ import click
 import yaml
 
 from chassis.db.database import Database
-from chassis.domain import department_codes
+from chassis.domain import department_codes, region_code
 from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
@@ -29,8 +28,6 @@ from services.cases.catalogue.source import templates as short_templates
 from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.templates import Copier, Description, Named
 from services.cases.city.cross_region.city_directory import listed_name
-
-_REGION = re.compile("[1-9][0-9]{5}([0-9]{3}|[0-9]{6})?")
 
 
 class _City(NamedTuple):
@@ -174,10 +171,10 @@ def _department(city: _City, departments: Departments, spelling: str, option: st
 
 def _region(city: _City, spelling: str) -> Named:
     regions, digits = Spellings(city.directory["regions"]), typed.compact(spelling)
-    if not _REGION.fullmatch(digits):
+    if not region_code.PATTERN.fullmatch(digits):
         return _require_open(regions.find(spelling), regions, spelling, "--region")
     code = digits if digits[6:].strip("0") else digits[:6]
-    found = regions.find(code) or regions.find(code[:6])
+    found = regions.find(code) or regions.find(region_code.RegionCode(code).short) or regions.find(code[:6])
     if found is not None or city.is_declared:
         return Named(code, _require_open(found, regions, digits[:6], "--region").name)
     name = listed_name(code[:6])

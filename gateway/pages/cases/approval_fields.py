@@ -104,7 +104,7 @@ def granted_in(posted: FormData) -> dict[str, Any] | None:
         if f"{name}[]" in marks:
             return [*map(str, posted.getlist(_PREFIX + name))]
         if name in lists:
-            return shared_option_lists.get(lists[name]).find(text) or text
+            return shared_option_lists.get(lists[name]).with_other.find(text) or text
         return _YES_OR_NO.get(text, text) if name in marks else text
 
     typed = {name.removeprefix(_PREFIX): text_in(posted, name) for name in names_in(posted)}

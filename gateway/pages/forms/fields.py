@@ -125,12 +125,17 @@ class Field:
     @property
     def entries(self) -> shared_option_lists.ChoiceList:
         """The shared list. It is not copied into `choices`, because each of 200 rows may have thousands of entries."""
-        return shared_option_lists.get(self.schema.get("x-list", ""))
+        return shared_option_lists.of_field(self.schema)
 
     @property
     def proposals(self) -> list[str]:
         """The entries that a typed text may mean. Some browsers in apps show no `datalist`."""
-        return [] if self.value in self.entries else self.entries.similar(str(self.value))[:_MAX_PROPOSALS]
+        if self.value in self.entries:
+            return []
+        similar = self.entries.similar(str(self.value))[:_MAX_PROPOSALS]
+        if self.value and self.schema.get("x-list-other") and shared_option_lists.OTHER not in similar:
+            similar.append(shared_option_lists.OTHER)
+        return similar
 
     @property
     def has_answer(self) -> bool:
@@ -240,7 +245,7 @@ def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str
 
 
 def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = None) -> tuple[Choice, ...]:
-    if "x-list" in schema and len(entries := shared_option_lists.get(schema["x-list"])) < SEARCH_FROM:
+    if "x-list" in schema and len(entries := shared_option_lists.of_field(schema)) < SEARCH_FROM:
         return tuple(Choice(*each) for each in entries.options(translate.language, chosen))
     if schema.get("type") == "boolean":
         return (Choice(_TRUE, translate("form.yes")), Choice(_FALSE, translate("form.no")))
@@ -292,7 +297,7 @@ def value_of(schema: Mapping[str, Any], posted: list[Any]) -> Any:
     if schema.get("type") == "boolean":
         return {_TRUE: True, _FALSE: False}.get(values[0], values[0])
     if "x-list" in schema:
-        return shared_option_lists.get(schema["x-list"]).find(values[0]) or values[0]
+        return shared_option_lists.of_field(schema).find(values[0]) or values[0]
     return values if is_list else values[0]
 
 

@@ -24,7 +24,7 @@ KINDS: Final = {
     **dict.fromkeys(("day-time", "time-period", "phone", "id-number", "credit-code", "email", "postal-code"), ""),
     **dict.fromkeys(("bank-card", "bank-account", "ethnicity"), ""),
     "code": "length letters",
-    "list": "list",
+    "list": "list other",
     **{each: f"{each} unit convert_units min max decimals" for each in OPERATIONS},
 }
 """Each kind with the keys that it has fields for."""

@@ -37,7 +37,8 @@ async def serve(given: argparse.Namespace) -> None:
         _serve_in_a_thread(seal_service.make_server(HOST, int(port), seal_service.SealService(Path(folder))))
     if given.sms:
         port, folder, receipts = given.sms
-        provider = sms_provider.Provider(Path(folder), report=Receipts(receipts).post_later)
+        site = receipts.removesuffix(sms_provider.RECEIPTS_PATH)
+        provider = sms_provider.Provider(Path(folder), site=site, report=Receipts(receipts).post_later)
         _serve_in_a_thread(sms_provider.make_server(HOST, int(port), provider))
     if given.logins:
         port, gateway = given.logins

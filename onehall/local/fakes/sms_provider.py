@@ -32,21 +32,23 @@ TEMPLATES = {
     "1000001": "您的验证码是{1}，{2}分钟内有效。请勿告诉任何人。",
     "1000002": "您的驗證碼是{1}，{2}分鐘內有效。切勿告訴任何人。",
     "1000003": "Your code is {1}, good for {2} minutes. Tell it to nobody.",
-    "1000004": "您账号的登录方式有变动，如非本人操作，请打开本站 /not-me 页面，依次输入 {1} 和 {2} 和 {3}。",
-    "1000005": "您帳號的登入方式有變動，如非本人操作，請開啟本站 /not-me 頁面，依次輸入 {1} 和 {2} 和 {3}。",
-    "1000006": "How you sign in has changed, see your inbox. Not you? Open /not-me, enter {1} then {2} then {3}.",
-    "1000007": "您现在可以设置新密码：请打开本站 /recover/link 页面，依次输入 {1} 和 {2} 和 {3}。切勿告诉任何人。",
-    "1000008": "您現在可以設定新密碼：請開啟本站 /recover/link 頁面，依次輸入 {1} 和 {2} 和 {3}。切勿告訴任何人。",
-    "1000009": "You can set a new password: open /recover/link, enter {1} then {2} then {3}. Tell it to nobody.",
+    "1000004": "您账号的登录方式有变动，如非本人操作，请打开 {site}/not-me ，依次输入 {1} 和 {2} 和 {3}。",
+    "1000005": "您帳號的登入方式有變動，如非本人操作，請開啟 {site}/not-me ，依次輸入 {1} 和 {2} 和 {3}。",
+    "1000006": "How you sign in has changed, see your inbox. Not you? Open {site}/not-me, enter {1} then {2} then {3}.",
+    "1000007": "您现在可以设置新密码：请打开 {site}/recover/link ，依次输入 {1} 和 {2} 和 {3}。切勿告诉任何人。",
+    "1000008": "您現在可以設定新密碼：請開啟 {site}/recover/link ，依次輸入 {1} 和 {2} 和 {3}。切勿告訴任何人。",
+    "1000009": "You can set a new password: open {site}/recover/link, enter {1} then {2} then {3}. Tell it to nobody.",
     "1000010": "此号码已有账号，我们没有发送验证码。您的账号？请直接登录。不是您的？请改用邮箱，或到大厅窗口办理。",
     "1000011": "此號碼已有帳號，我們沒有發出驗證碼。您的帳號？請直接登入。不是您的？請改用電郵，或到大廳窗口辦理。",
     "1000012": (
         "This number has an account already, so we sent no code. Yours? Sign in. "
         "Not yours? Use an email address, or come to a counter."
     ),
-    "1000016": "有人请您同意由其代您办事。请打开本站 /agree 页面，看看是谁、办什么事。不认识的人，请不要同意。",
-    "1000017": "有人請您同意由其代您辦事。請開啟本站 /agree 頁面，看看是誰、辦甚麼事。不認識的人，請不要同意。",
-    "1000018": "Somebody asks to do things for you. See who and what at /agree. Do not agree if you do not know them.",
+    "1000016": "有人请您同意由其代您办事。请打开 {site}/agree ，看看是谁、办什么事。不认识的人，请不要同意。",
+    "1000017": "有人請您同意由其代您辦事。請開啟 {site}/agree ，看看是誰、辦甚麼事。不認識的人，請不要同意。",
+    "1000018": (
+        "Somebody asks to do things for you. See who and what at {site}/agree. Do not agree if you do not know them."
+    ),
     "1000013": "您办理的事项有新的进展，请登录本站查看，或带身份证到大厅窗口查询。",
     "1000014": "您辦理的事項有新的進展，請登入本站查看，或帶身份證到大廳窗口查詢。",
     "1000015": "There is news of something you applied for. Sign in to read it, or ask at a counter.",
@@ -108,6 +110,7 @@ class Provider:
         self,
         folder: Path,
         *,
+        site: str = "https://hall.example",
         same_number_seconds: float = 30,
         a_day: int = 100,
         a_second: int = 3_000,
@@ -116,6 +119,7 @@ class Provider:
     ) -> None:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         self._folder = folder
+        self._site = site
         self._same_number_seconds = same_number_seconds
         self._a_day = a_day
         self._a_second = a_second
@@ -231,7 +235,7 @@ class Provider:
         return "LimitExceeded.PhoneNumberDailyLimit" if len(sent) >= self._a_day else "Ok"
 
     def _store(self, number: str, template: str, parameters: list[str]) -> None:
-        text = template
+        text = template.replace("{site}", self._site)
         for position, parameter in enumerate(parameters, 1):
             text = text.replace(f"{{{position}}}", str(parameter))
         message = {"to": number, "text": f"【{SIGN_NAME}】{text}", "parameters": parameters, "at": self._now()}

@@ -48,7 +48,7 @@ NEW_KEYS: Final = {
             "result.effect",
             "verified_identity",
         ),
-        of_question=("x-convert-units", "x-identifies", "x-reworded"),
+        of_question=("x-convert-units", "x-identifies", "x-list-other", "x-reworded"),
         type_prefixes=("cn-",),
     ),
 }

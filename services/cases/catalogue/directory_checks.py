@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 from chassis.domain.department_codes import department_of, name_of, without_regions
+from chassis.domain.region_code import RegionCode
 from onehall.contracts.city import Department, Directory, Text
 from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
 from services.cases.catalogue.errors import ItemError
@@ -78,7 +79,8 @@ def warnings_of(descriptions: Iterable[Mapping[str, Any]], directory: Directory)
         for json_path, code in named:
             yield from _warnings(item["code"], json_path, code, departments)
         # townships and villages belong to their county
-        region = item["region"] if regions.find(item["region"]) else item["region"][:6]
+        written = RegionCode(item["region"])
+        region = next(filter(regions.find, (written.written, written.short)), written.county)
         yield from _warnings(item["code"], "$.region", region, regions)
 
 

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import os
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
+from chassis.domain.region_code import RegionCode
 from onehall.contracts.regions import nearest
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 
@@ -66,6 +68,11 @@ def short_names(regions: Iterable[str], name_of: RegionName) -> dict[str, dict[s
         shared = _LARGER_REGIONS.match(prefix)
         for name in known:
             name[language] = name[language].removeprefix(shared[0] if shared else "")
+    counts = Counter(name.get("zh-Hans") for name in names.values())
+    for region, name in names.items():
+        # a township that the directory lacks has the name of its county
+        if counts[name.get("zh-Hans")] > 1 and RegionCode(region).township:
+            names[region] = {language: f"{text} {RegionCode(region).short}" for language, text in name.items()}
     return names
 
 

@@ -592,6 +592,7 @@ $defs:
       x-until: {type: string}
       # the shared list of which the answer is an entry
       x-list: {$ref: "#/$defs/code"}
+      x-list-other: {const: true}
       # a conditional question needs an answer whenever it is asked
       x-required: {type: boolean}
       x-show-within: {$ref: "#/$defs/within"}

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from chassis.db.database import Database, Session
-from chassis.domain import service_referrals
+from chassis.domain import service_referrals, shared_option_lists
 from chassis.util import clock
 from onehall.contracts.city import City
 from services.cases.catalogue import store as catalogue_store
@@ -83,6 +83,7 @@ def _add_demo(session: Session) -> store.Version:
 
 def _loaded(revision: int, version: store.Version, settings: CasesSettings) -> Loaded:
     shown = directory.for_readers(directory.entered(version, settings.places_file))
+    shared_option_lists.use_regions(shown["regions"])
     return Loaded(clock.now().date(), revision, version, Places.of(shown), service_referrals.of(shown["referrals"]))
 
 

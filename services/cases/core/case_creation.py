@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+from chassis.domain.region_code import RegionCode
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.commands import index_filed
@@ -49,6 +50,7 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         item_version=item.version,
         department=item.department,
         region=item.region,
+        is_for_township=RegionCode(item.region).township is not None,
         kind=item.kind,
         applicant=filing.applicant,
         channel=filing.by.channel,

@@ -198,7 +198,7 @@ _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history W
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
     *("joint_item", "language", "partner", "agents", "is_identified"),
-    *("stated_code", "stated_company"),
+    *("stated_code", "stated_company", "is_for_township"),
 )
 """The columns that no action writes after the filing. All others may change."""
 _MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)

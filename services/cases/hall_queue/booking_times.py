@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import select
 
 from chassis.domain.places import Hall
+from chassis.domain.region_code import RegionCode
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.city import Line, serves
 from onehall.contracts.responses.bookings import DAYS_AHEAD, FreeTimes
@@ -47,7 +48,8 @@ def get_free_times(tx: Transaction, item: str, hall: str = "", day: str = "", di
 def lines_for(tx: Transaction, item: ServiceItem, district: str = "") -> dict[str, Line]:
     """Return the most specific bookable line for an item in each hall, by the hall's code, the nearest first."""
     found = {}
-    for hall in sorted(tx.places.halls_for(item.region), key=lambda each: each.region != district):
+    near = RegionCode(district).short
+    for hall in sorted(tx.places.halls_for(item.region), key=lambda hall: (hall.township or hall.region) != near):
         serving = [
             line for line in hall.lines.values() if line["bookable"] and serves(line, item.code, item.department)
         ]

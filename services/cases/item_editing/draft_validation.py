@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any, Final
 
+from chassis.domain import region_code
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.source.compiler import split_by_region
@@ -12,7 +12,6 @@ from services.cases.rules.validation import field_error, require_storable
 
 _MAX_DEPTH: Final = 20
 _MAX_REGIONS: Final = 200
-_REGION: Final = re.compile("[1-9][0-9]{5}([0-9]{3}){0,2}")
 
 
 def refusal(rule: str, value: Any) -> InvalidInput:
@@ -27,7 +26,7 @@ def require_savable(source: Source, before: Source) -> None:
     if "regions" in source and not _are_overrides(source["regions"]):
         raise refusal("identity", "regions")
     for item in split_by_region(source).values():
-        if not _REGION.fullmatch(str(item.get("region"))):
+        if not region_code.PATTERN.fullmatch(str(item.get("region"))):
             raise refusal("identity", "region")
         if sum(map(_count_questions, _mapping(item.get("asks")).values())) > MAX_QUESTIONS:
             raise refusal("maxQuestions", MAX_QUESTIONS)

@@ -12,12 +12,11 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import day_of
-from onehall.contracts.regions import area_of
 from services.cases.core import store as cases
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.handling import assignable_officers
+from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
 from services.cases.lists.worklist import require_officer
 from services.cases.rules.case_number import is_case_number

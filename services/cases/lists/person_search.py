@@ -8,14 +8,13 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_responses import CaseRow, CasesOfPerson
-from chassis.domain.region_filter import in_area
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.regions import area_of
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.lists.number_search import find_cases

@@ -17,11 +17,11 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from chassis.domain.region_filter import in_area
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
+from services.cases.core.region_filter import in_area
 from services.cases.lists import worklist_order
 from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter
@@ -91,7 +91,7 @@ class Scope:
     """The cases that the reader may see, as column values that they must have. Their mandate and their
     conflicts of interest limit these further.
 
-    `area` limits them to regions whose code begins with it (`contracts.regions.area_of`).
+    `area` limits them to a region (`region_filter.area_of`).
     """
 
     columns: Mapping[str, str]

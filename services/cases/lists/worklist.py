@@ -11,17 +11,16 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import CombinedQuery, Prepared
 from chassis.domain.case_responses import CaseRow
-from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.regions import area_of
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.store import FOR_ME
 from services.cases.casework.second_officer_confirmation.queries import list_waiting
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.applicant_identity import applicant_label

@@ -107,6 +107,10 @@ CREATE FUNCTION refuse_change_of_item() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN RAISE EXCEPTION 'a version of an item stays as it was published'; END $$;
 
+CREATE FUNCTION township_of_case(text) RETURNS text
+    LANGUAGE sql STABLE COST 1 PARALLEL SAFE
+    AS $_$ SELECT left(region, 9) FROM cases WHERE number = $1 AND is_for_township AND length(region) > 6 $_$;
+
 CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
@@ -300,7 +304,8 @@ CREATE TABLE case_staff (
     area text DEFAULT ''::text NOT NULL,
     is_system boolean DEFAULT false NOT NULL,
     username text,
-    represents text DEFAULT ''::text NOT NULL
+    represents text DEFAULT ''::text NOT NULL,
+    township text
 );
 
 CREATE TABLE cases (
@@ -358,6 +363,7 @@ CREATE TABLE cases (
     joint_item text,
     call_task text,
     collection text,
+    is_for_township boolean DEFAULT false NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1351,7 +1357,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0116');
+INSERT INTO alembic_version VALUES ('0117');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

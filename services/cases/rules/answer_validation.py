@@ -95,7 +95,7 @@ def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str
         return "format", kind
     if not isinstance(given, str):
         return None
-    if "x-list" in field and given not in shared_option_lists.get(field["x-list"]):
+    if "x-list" in field and given not in shared_option_lists.of_field(field):
         return "x-list", field["x-list"]
     if field.get("x-kind") == "day-time" and typed.day_time(given) != given:
         return "format", "day-time"

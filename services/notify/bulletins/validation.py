@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 from urllib.parse import urlsplit
 
+from chassis.domain import region_code
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.locales import LOCALES
@@ -28,7 +29,6 @@ MAX_TOPICS: Final = 10
 MAX_ITEMS: Final = 10
 MAX_LINKS: Final = 20
 
-_REGION = re.compile("[1-9][0-9]{5}(?:[0-9]{6})?")
 _ITEM = re.compile("[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 # neither a database nor an XML feed can hold these
 _UNSTORABLE = re.compile("[\0\ud800-\udfff\ufffe\uffff]")
@@ -41,7 +41,7 @@ def read(fields: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     validator = _Validator()
     content = {
         "kind": validator.choice("/kind", fields.get("kind"), KINDS),
-        "region": validator.coded("/region", fields.get("region") or None, _REGION),
+        "region": validator.coded("/region", fields.get("region") or None, region_code.PATTERN),
         "texts": validator.texts(fields.get("texts")),
         "items": [
             validator.coded(f"/items/{index}", item, _ITEM)

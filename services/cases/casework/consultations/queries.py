@@ -10,13 +10,13 @@ from chassis.domain.working_days import Calendar, add_days, day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
-from onehall.contracts.regions import area_of
 from services.cases.casework.consultations import store as consultations
 from services.cases.casework.consultations.commands import ASK, is_for, latest_day, may_ask, may_end
 from services.cases.casework.consultations.domain import DEFAULT_DAYS, Opinion
 from services.cases.core import draft_access, store
 from services.cases.core.authorization_sql import conflict_values
 from services.cases.core.handling.advisers import list_advisers
+from services.cases.core.region_filter import area_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, time_view
 from services.cases.rules import validation

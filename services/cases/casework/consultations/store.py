@@ -11,9 +11,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from chassis.domain.region_filter import in_area
 from services.cases.casework.consultations.domain import ENDED, Opinion
 from services.cases.core.authorization_sql import is_unrelated
+from services.cases.core.region_filter import in_area
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
+from chassis.domain import region_code
 from chassis.domain.department_codes import department_of, name_of
 from chassis.util.spreadsheets.cells import ROUNDED
 from onehall.contracts.city import Directory, Text
@@ -27,7 +28,6 @@ from services.cases.catalogue.source.compiler import Description, Source
 
 _MAX_NAME: Final = 300
 _CODE: Final = re.compile("[A-Za-z0-9][A-Za-z0-9-]{1,63}")
-_REGION: Final = re.compile("[1-9][0-9]{5}(?:[0-9]{3}){0,2}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +139,9 @@ class ListReader:
 
     def _region(self, head: Row) -> str:
         written = head["region"]
-        codes = [written] if _REGION.fullmatch(written) else self._regions.find(written, head["parent_region"])
+        codes = (
+            [written] if region_code.PATTERN.fullmatch(written) else self._regions.find(written, head["parent_region"])
+        )
         if len(codes) == 1:
             code = codes[0].ljust(12, "0").removesuffix("000000")
             self._report.note_reading(head.line, "region", written, code)
@@ -155,7 +157,7 @@ class ListReader:
         elif not self._is_rounded(head, written):
             self._report.error(
                 head.line,
-                "region {region!r}: must be 6 or 12 digits (GB/T 2260) or a known name; add it to"
+                "region {region!r}: must be 6, 9 or 12 digits (GB/T 2260) or a known name; add it to"
                 " the directory, or give"
                 " its code under `values` in --columns",
                 region=written[:80],

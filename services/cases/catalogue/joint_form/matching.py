@@ -21,7 +21,18 @@ _OF_ANYBODY: Final = re.compile(
     "|(申请|办理|变更|开始|结束|起止|领取|其他|补充|有效).{1,3}"
 )
 """Titles that do not say whom or what they are about, such as 姓名 or 申请理由."""
-_SAME: Final = ("type", "format", "pattern", "const", "x-list", "x-decimals", "x-unit", "x-computed", "items")
+_SAME: Final = (
+    "type",
+    "format",
+    "pattern",
+    "const",
+    "x-list",
+    "x-list-other",
+    "x-decimals",
+    "x-unit",
+    "x-computed",
+    "items",
+)
 
 
 def facts_of(item: Schema, name: str) -> set[tuple[str, ...]]:

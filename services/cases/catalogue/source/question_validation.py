@@ -82,7 +82,7 @@ def _error_of_key(question: Mapping[str, Any], key: str) -> dict[str, str] | Non
     for rivals in (each for each in _EXCLUSIVE if key in each):
         if (first := next(each for each in rivals if each in question)) != key:
             return localize("not-together", other=first)
-    if key in _NEEDS and _NEEDS[key] not in question:
+    if key in _NEEDS and _NEEDS[key] not in question and not (key == "other" and "list" in question):
         return localize("only-with", other=_NEEDS[key])
     if key in _KINDS_OF_KEYS and kind_of(question) not in _KINDS_OF_KEYS[key]:
         return localize("other-kind", kinds=", ".join(k for k in _KINDS_OF_KEYS[key] if k in defaults()["kinds"]))

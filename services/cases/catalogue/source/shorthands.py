@@ -49,6 +49,12 @@ def _fields_of(name: str, question: dict[str, Any]) -> Questions:
         if "reworded" in question:
             text["reworded"] = question["reworded"]
         return {name: question | {"choices": labels}, f"{name}_other": text}
+    if question.get("other") and "list" in question:
+        text = {"title": with_note(question["title"], _OTHER), "if": {name: _OTHER["zh-Hans"]}}
+        if "reworded" in question:
+            text["reworded"] = question["reworded"]
+        schema = question.get("schema", {}) | {"x-list-other": True}
+        return {name: question | {"schema": schema}, f"{name}_other": text}
     return {name: question}
 
 

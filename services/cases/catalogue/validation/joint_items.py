@@ -20,7 +20,7 @@ from services.cases.rules import answer_validation, validation
 
 Description = Mapping[str, Any]
 
-_SAME: Final = ("type", "format", "pattern", "items", "x-list", "x-decimals")
+_SAME: Final = ("type", "format", "pattern", "items", "x-list", "x-list-other", "x-decimals")
 _MAX_RULES: Final = ("maxLength", "maximum", "maxItems", "x-maximum")
 _MIN_RULES: Final = ("minLength", "minimum", "minItems", "x-minimum")
 

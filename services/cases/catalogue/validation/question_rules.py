@@ -35,6 +35,7 @@ _KINDS_OF_KEYWORD: Final[Mapping[str, tuple[str, ...]]] = {
     "x-until": _DAYS,
     "x-identifies": _NO_ROWS,
     "x-list": ("list",),
+    "x-list-other": ("list",),
     "x-row-title": ("rows",),
     "x-known": tuple(kind for kind in _SINGLE if kind not in DECIMALS),
     # JSON Schema ignores these for strings, so the limit would silently not hold

@@ -56,7 +56,8 @@ def name_on_results(
     office = places.issuers.get((issuer.authority, region[:6]))
     if issuer.name is None or (office and office.name) or issuer.authority not in places.departments:
         return issuer.name or {}
-    return _with_region(issuer.name, places.name_of(region))
+    # a township has no offices of its own
+    return _with_region(issuer.name, places.name_of(region[:6]))
 
 
 def _with_region(name: dict[str, str], region: dict[str, str]) -> dict[str, str]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IS_IMPARTIAL
+from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN, IN_TOWNSHIP, IS_IMPARTIAL
 from services.cases.core.handling.staff_names import in_order
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -19,7 +19,7 @@ _ADVISERS: Final = Prepared(
         CASE WHEN department = :department THEN name END AS name,
         CASE WHEN department = :department THEN username END AS username
     FROM case_staff WHERE NOT is_system AND starts_with(:region, area) AND seen_at > :since
-        AND {IS_IMPARTIAL} AND subject <> :me AND NOT EXISTS (
+        AND {IN_TOWNSHIP} AND {IS_IMPARTIAL} AND subject <> :me AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))
         )

@@ -43,16 +43,16 @@ _WRITE_CACHE_KEY: Final = "noted_staff"
 _SEE = with_next(
     text(
         """
-    INSERT INTO case_staff (subject, department, area, seen_at, represents)
-    SELECT :subject, :department, :area, :now, :represents
+    INSERT INTO case_staff (subject, department, area, seen_at, represents, township)
+    SELECT :subject, :department, :area, :now, :represents, nullif(:township, '')
     WHERE NOT EXISTS (
         SELECT FROM case_staff
         WHERE subject = :subject AND department = :department AND area = :area AND seen_at > :lately
-            AND represents = :represents
+            AND represents = :represents AND coalesce(township, '') = :township
     )
     ON CONFLICT (subject) DO UPDATE
     SET department = excluded.department, area = excluded.area, seen_at = excluded.seen_at,
-        represents = excluded.represents
+        represents = excluded.represents, township = excluded.township
     """
     )
 )
@@ -75,10 +75,11 @@ IS_IMPARTIAL: Final = f"""NOT EXISTS (
         AND NOT {is_unrelated("own", "case_staff.subject", "string_to_array(case_staff.represents, ' ')")}
 )"""
 """The SQL condition that the case `:number` does not count as the own case of a row of `case_staff`."""
+IN_TOWNSHIP: Final = "(township IS NULL OR township = coalesce(township_of_case(:number), township))"
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
 _ASSIGNABLE = f"""
     FROM case_staff WHERE department = :department AND starts_with(:region, area) AND seen_at > :since
-        AND {IS_IMPARTIAL} AND NOT EXISTS (
+        AND {IN_TOWNSHIP} AND {IS_IMPARTIAL} AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
         )
@@ -134,6 +135,7 @@ def remember(tx: Transaction) -> None:
         remember_system(tx)
     elif _is_colleague(tx.actor):
         who = {"subject": tx.actor.subject, "department": str(tx.actor.department), "area": area_of(tx.actor) or ""}
+        who["township"] = tx.actor.township or ""
         who["represents"] = " ".join(sorted(tx.actor.represents))
         if not _is_recently_written(tx, "post", tuple(who.values())):
             tx.session.execute(_SEE, who | {"now": tx.now, "lately": tx.now - _SEEN_UPDATE_INTERVAL})

@@ -9,16 +9,17 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.places import Places
+from chassis.domain.region_code import RegionCode, are_different_townships
 from chassis.domain.staff_posts import Post
 from onehall.contracts.regions import is_competent
 
 # the officials of a department's own system were never seen here (`epoch`)
 _STAFF = text(
     """
-    SELECT account, hall, NULL AS area, false AS is_system FROM staff_posts
+    SELECT account, hall, NULL AS area, NULL AS township, false AS is_system FROM staff_posts
     WHERE department = :department AND 'officer' = ANY (roles)
     UNION ALL
-    SELECT subject, NULL, area, is_system FROM case_staff
+    SELECT subject, NULL, area, township, is_system FROM case_staff
     WHERE department = :department AND seen_at > 'epoch'
         AND NOT EXISTS (SELECT FROM staff_posts WHERE account = subject)
     """
@@ -28,7 +29,9 @@ _STAFF = text(
 def has_officer(session: Session, places: Places, department: str, region: str) -> bool:
     """Return whether anybody can work on the department's cases of this region. Its own case system counts."""
     rows = session.execute(_STAFF, {"department": department}).all()
-    return any(_is_competent(row, places, department, region) for row in rows)
+    township = RegionCode(region).township
+    local = [row for row in rows if not are_different_townships(row.township or places.township_of(row.hall), township)]
+    return any(_is_competent(row, places, department, region) for row in local)
 
 
 def list_officers(session: Session, places: Places, department: str, regions: Collection[str]) -> list[str]:

@@ -11,10 +11,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from chassis.domain.region_filter import in_area
 from onehall.contracts.actors import Actor
-from onehall.contracts.regions import area_of
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.region_filter import area_of, in_area
 from services.cases.documents.declarations.domain import Check, Declaration
 from services.cases.rules.workflow.case import Case
 

@@ -55,6 +55,8 @@ def is_source(tx: Transaction, evidence: Evidence) -> bool:
     case = cases.load_case(tx.session, evidence.number)
     if case is None or not roles.is_unrelated(tx.actor, case):
         return False
+    if roles.is_of_other_township(tx.actor, case):
+        return False
     return tx.actor.region is None or is_competent(tx.actor, evidence.source, case.region)
 
 

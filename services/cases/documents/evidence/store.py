@@ -13,10 +13,9 @@ from sqlalchemy import Row, text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
-from chassis.domain.region_filter import in_area
 from onehall.contracts.actors import Actor
-from onehall.contracts.regions import area_of
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
+from services.cases.core.region_filter import area_of, in_area
 from services.cases.documents.evidence.domain import Content, Evidence
 
 ASKED_AGAIN = "asked-anew"

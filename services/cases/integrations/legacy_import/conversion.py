@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
+from chassis.domain.region_code import RegionCode
 from chassis.domain.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
 from onehall.contracts import typed
 from onehall.contracts.actors import SYSTEM_SUBJECT
@@ -122,6 +123,7 @@ def _filed(legacy: LegacyCase, now: datetime) -> Case:
         item_version=item.version,
         department=item.department,
         region=item.region,
+        is_for_township=RegionCode(item.region).township is not None,
         kind=item.kind,
         applicant="",
         channel=legacy.channel,

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Any
 
+from chassis.domain.region_code import RegionCode
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target
 from onehall.contracts.encounters import tells_opinion
@@ -45,6 +46,9 @@ class Case:
 
     `stated_code` is the credit code in the form of a person who applies in their own name. `stated_company` is the
     account of the company with that code, if it has one. Neither gives anybody access.
+
+    `is_for_township` says that it was filed for a township or village. It is false for cases of release 0.5 and older,
+    which belong to all officers of the county.
 
     `is_identified` says that the applicant's own ID card is not needed
     (`services.cases.documents.prefilling.id_card_waiver`).
@@ -105,6 +109,7 @@ class Case:
     reach: str | None = None
     agents: str | None = None
     is_identified: bool = False
+    is_for_township: bool = False
     stated_code: str | None = None
     stated_company: str | None = None
     step_sequence: int | None = None
@@ -112,6 +117,10 @@ class Case:
     barred_officer: str | None = None
     question: str | None = None
     call_task: str | None = None
+
+    @property
+    def township(self) -> str | None:
+        return RegionCode(self.region).township if self.is_for_township else None
 
     @property
     def is_with_system(self) -> bool:

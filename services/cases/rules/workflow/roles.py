@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.region_code import are_different_townships
 from onehall.contracts import regions
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, may_file, relation
@@ -193,6 +194,8 @@ def is_adviser(actor: Actor, case: Case) -> bool:
         return False
     if not (is_staff(actor) and actor.has_role(OFFICER) and regions.is_competent(actor, actor.department, case.region)):
         return False
+    if is_of_other_township(actor, case):
+        return False
     department = str(actor.department)
     return not {party_of(department), party_of(department, actor.subject)}.isdisjoint(case.advisers.split())
 
@@ -203,11 +206,18 @@ def roles_for_actions(actor: Actor, case: Case) -> tuple[str, ...]:
     return roles_of(actor, case) or ((PARTNER,) if has_filed(actor, case) else ())
 
 
+def is_of_other_township(actor: Actor, case: Case) -> bool:
+    """A township's officers have its cases and those of the county, but not those of their neighbours."""
+    return are_different_townships(actor.township, case.township)
+
+
 def is_of_department(actor: Actor, case: Case) -> bool:
     """Return whether the actor's department decides or handles the case.
 
     If the region where the actor works is known, it must fit, too.
     """
+    if is_of_other_township(actor, case):
+        return False
     return any(regions.is_competent(actor, each, case.region) for each in (case.department, case.handled_by))
 
 

@@ -101,3 +101,17 @@ def test_a_broken_list_names_its_lines_and_saves_nothing(run, load):
         code, _, errors = load(content)
         assert (code, [int(each.split(":")[1]) for each in errors.splitlines()[:-1]]) == (2, lines)
     assert "schools" not in run("lists")[1]
+
+
+def test_an_answer_that_is_not_in_the_list_needs_its_text(run, tmp_path, cases_database):
+    (tmp_path / "transfer.yaml").write_text(SOURCE.replace("list: schools", "list: banks, other: true"))
+    assert run("publish", "transfer.yaml")[0] == 0
+    item = Replica(cases_database).call("get_item", "transfer")
+    form = validation.validator(item["form"])
+
+    def errors(**answers):
+        return validation.errors_in(validation.as_filed(item["example"] | answers, form), form)
+
+    assert not errors(school="其他", school_other="临江银行")
+    assert errors(school="其他")
+    assert errors(school="临江银行")

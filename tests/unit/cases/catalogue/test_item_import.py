@@ -560,3 +560,8 @@ def test_a_name_may_begin_like_a_label():
 def test_a_fee_may_have_thousands_separators(fee, read):
     content = f'事项名称,实施主体,行政区划代码,收费标准\n占道许可,民政局,511602,"{fee}"'.encode()
     assert ListReader().read([("list", content)]).sources[0].get("fee") == read
+
+
+@pytest.mark.parametrize(("name", "code"), [("钱塘区", "330114"), ("杭州市下城区", "330103"), ("神农架林区", "429021")])
+def test_a_list_may_name_new_and_obsolete_districts(name, code):
+    assert imported(as_csv([rows(1)[0] | {"region": name}]))[0]["region"] == code

@@ -54,3 +54,23 @@ def test_a_part_of_a_name_only_gets_proposals():
 def test_punctuation_between_digits_counts():
     buildings = shared_option_lists.ChoiceList([{"name": {"zh-Hans": "11栋"}}, {"name": {"zh-Hans": "1-2栋"}}])
     assert [buildings.find(typed) for typed in ("1-1栋", "1—2栋")] == [None, "1-2栋"]
+
+
+def test_new_districts_and_zones_are_offered_and_obsolete_ones_stay_valid():
+    regions = shared_option_lists.get("regions")
+    offered = dict(regions.options("zh-Hans"))
+    assert regions.find("临平区") == "浙江省杭州市临平区"
+    assert regions.find("苏州工业园区") == "江苏省苏州市苏州工业园区"
+    for obsolete in ("浙江省杭州市下城区", "湖北省林区神农架林区", "黑龙江省大兴安岭地区松嶺區"):
+        assert obsolete in regions
+        assert obsolete not in offered
+
+
+def test_the_regions_of_the_directory_are_offered_too():
+    own = {"330571": "南太湖新区", "330502": "吴兴", "330502001": "月河街道"}
+    shared_option_lists.use_regions([])
+    before = dict(shared_option_lists.get("regions").options("zh-Hans"))
+    shared_option_lists.use_regions([{"code": code, "name": {"zh-Hans": name}} for code, name in own.items()])
+    after = dict(shared_option_lists.get("regions").options("zh-Hans"))
+    shared_option_lists.use_regions([])
+    assert after.keys() - before.keys() == {"浙江省湖州市南太湖新区"}
