@@ -12,7 +12,7 @@ from typing import Final
 
 _ACTS: Final = {
     "replace": re.compile(
-        "丢|遗失|不见了|掉了|被偷|挂失|补[办领发换]|坏了|损坏|弄坏"
+        "丢|遗失|不见了|找不[到着]了|掉了|被偷|挂失|补[办领发换]|坏了|损坏|弄坏"
         r"|\b(?:lost|lose|stolen|missing|replac\w*|broken|damaged)\b"
     ),
     "end": re.compile(

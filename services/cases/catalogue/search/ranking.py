@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from itertools import takewhile
 from typing import Final
 
+from services.cases.catalogue.search.common_services import CommonServices
 from services.cases.catalogue.search.index import Found, Index
 from services.cases.catalogue.search.name_match import NAMED, OfficialNames
 from services.cases.catalogue.search.searchable_texts import Entry
@@ -35,10 +36,11 @@ class Ranking:
         self._curated = Index({at: entry for at, entry in enumerate(entries) if entry.is_curated})
         self._imported = Index({at: entry for at, entry in enumerate(entries) if not entry.is_curated})
         self._names = OfficialNames(services)
+        self._common = CommonServices(services)
 
     def search(self, query: str) -> Found:
         """Return first a service with exactly this name, then a curated item or page that answers the query, then the
-        services that it names, and only then referrals and services that merely contain it."""
+        services that it names or describes, and only then referrals and services that merely contain it."""
         folded = fold(query)
         close = self._names.closeness(folded)
         near = [at for at in close if close[at] >= (NAMED if self._services[at].is_curated else _CLOSE)]
@@ -53,10 +55,15 @@ class Ranking:
         rest = [*first.positions, *second.positions]
         if first.is_literal and second.is_literal:
             rest.sort(key={**first.scores, **second.scores}.__getitem__, reverse=True)
-        leading = (*exact, *answers, *named, *own, *referrals, *(() if first.meant else near), *first.positions[:1])
+        common = self._common.find(folded)
+        sure = [at for at, is_sure in common.items() if is_sure]
+        # a result that has all words of the query is better than a rule that explains only some
+        complete = first.positions[:1] if first.is_literal and first.coverage == 1 and common and not sure else []
+        best = (*exact, *answers, *named[:1], *sure, *named, *complete, *common)
+        leading = (*best, *own, *referrals, *(() if first.meant else near), *first.positions[:1])
         positions = list(dict.fromkeys((*leading, *rest)))
         meant = first.meant if positions[:1] == first.positions[:1] else None
-        return Found(positions, meant, {*exact, *named, *first.answering, *second.answering})
+        return Found(positions, meant, {*exact, *sure, *named, *first.answering, *second.answering})
 
     def _search_both(self, query: str, named: Sequence[int]) -> tuple[Found, Found]:
         """Return the results of both indexes, the better ones first. Guesses are left out if the other index has an

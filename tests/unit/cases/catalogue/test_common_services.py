@@ -1,0 +1,39 @@
+"""Everyday words find imported services, which have no keywords, before the advice to go elsewhere."""
+
+import pytest
+
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from tests.support.cases.places import read_referrals
+from tests.support.factories.official_lists import as_csv, imported, rows
+
+WANTED = {
+    "改名字": "姓名变更、更正",
+    "生孩子报销": "生育医疗费支付",
+    "产假工资": "生育津贴支付",
+    "外地看病": "异地就医备案",
+    "上班受伤": "工伤认定申请",
+    "我爸在工地上摔了怎么办": "工伤认定申请",
+    "驾照到期": "机动车驾驶证期满换证",
+    "駕照丟了": "机动车驾驶证遗失补证",
+    "辞职了公积金怎么取": "解除劳动关系提取住房公积金",
+}
+SIMILAR = ["拖拉机驾驶证换证", "机动车驾驶证初次申领", "结婚登记", "工伤认定进度查询", "住房公积金汇缴"]
+
+
+@pytest.fixture(scope="module")
+def catalogue():
+    names = dict.fromkeys([*SIMILAR, *WANTED.values()])
+    records = [row | {"name": name, "main_item": name} for row, name in zip(rows(len(names)), names, strict=True)]
+    return Catalogue(map(ServiceItem, imported(as_csv(records))), referrals=read_referrals())
+
+
+@pytest.mark.parametrize("query", WANTED)
+def test_the_citys_own_service_comes_first(catalogue, query):
+    found = catalogue.search(query)
+    assert not found.referrals
+    assert found.items[0].name["zh-Hans"] == WANTED[query]
+
+
+@pytest.mark.parametrize("query", ["公司改名字", "结婚证丢了", "注销驾照"])
+def test_a_similar_service_is_no_answer(catalogue, query):
+    assert not catalogue.search(query).answering
