@@ -38,6 +38,8 @@ CROSS_SITE = Problem(403, "cross-site")
 OPENED_BY_ANOTHER = Problem(409, "opened-by-another")
 HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
 OWN_CASE = Problem(403, "own-case")
+COUNTER_ONLY = Problem(403, "counter-only")
+NO_AGENTS = Problem(403, "no-agents")
 PERSONS_ONLY = Problem(403, "persons-only")
 DEREGISTERED = Problem(403, "deregistered")
 IDENTITY_NOT_VERIFIED = Problem(403, "identity-not-verified")
@@ -158,6 +160,8 @@ def problem_of(error: Exception) -> Problem:
     if isinstance(error, errors.NotPermitted):
         reasons = {
             errors.OWN_CASE: OWN_CASE,
+            errors.COUNTER_ONLY: COUNTER_ONLY,
+            errors.NO_AGENTS: NO_AGENTS,
             errors.PERSONS_ONLY: PERSONS_ONLY,
             errors.DEREGISTERED: DEREGISTERED,
             errors.VERIFIED_IDENTITY: IDENTITY_NOT_VERIFIED,

@@ -94,6 +94,7 @@ class ItemStep(BaseModel):
     )
     actions: list[str] | None = None
     delegates: list[str] | None = None
+    in_person: bool | None = Field(default=None, description="a visit of the applicant, which staff record")
     min_days: int | None = Field(default=None, description="the fewest days for this step, in the item's unit")
     another_officer: bool | None = Field(
         default=None, description="who has ended the previous step cannot end this one"
@@ -279,6 +280,7 @@ class ItemSituation(BaseModel):
 class ItemGuide(BaseModel):
     """What the service guide (办事指南) says in its own words. It is only shown."""
 
+    audience: LanguageText | None = Field(default=None, description="for whom the service is")
     conditions: LanguageText | None = Field(default=None, description="who may apply")
     fee: LanguageText | None = Field(default=None, description="a fee without a known amount")
     time_limits: LanguageText | None = Field(default=None, description="a note on the time limits")
@@ -326,6 +328,10 @@ class Item(BaseModel):
     statutory_days: int | None = None
     day_unit: Literal["working", "calendar"] | None = None
     assurance: int | None = Field(default=None, description="the level of identity assurance that the applicant needs")
+    handling: Literal["online", "visit", "counter"] | None = Field(
+        default=None, description="wholly online, checked online and finished in person, or at a counter only"
+    )
+    agents: bool | None = Field(default=None, description="false if nobody may apply for another person")
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )

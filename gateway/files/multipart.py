@@ -16,6 +16,7 @@ from python_multipart.exceptions import FormParserError, MultipartParseError
 from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.datastructures import FormData, UploadFile
 
+from gateway.files.errors import FileRefused
 from gateway.files.upload_names import read_disposition
 
 MAX_FIELDS = 200
@@ -100,6 +101,15 @@ class FileForm:
             yield piece
         # the request has ended in the middle of a file, and half a file is useless
         raise HTTPException(400)
+
+    async def read_file(self, max_bytes: int) -> bytes:
+        """Return the whole current file. Raise `FileRefused` if it is larger."""
+        content = bytearray()
+        async for piece in self.pieces():
+            content += piece
+            if len(content) > max_bytes:
+                raise FileRefused("too-large")
+        return bytes(content)
 
     async def _feed(self) -> bool:
         async for chunk in self._stream:

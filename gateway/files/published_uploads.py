@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import AsyncIterator
 from contextlib import suppress
-from typing import Any
+from typing import Any, Protocol
 
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
-from gateway.files.multipart import FileForm
 from gateway.files.sandbox_runner import Task
 from gateway.files.service import Files, max_upload_bytes, refusal
 from gateway.files.store import STORE_ERRORS, in_thread
@@ -19,7 +19,11 @@ from onehall.contracts.files import MEDIA_TYPES, PICTURES
 _PICTURES = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 
 
-async def receive_published(files: Files, form: FileForm, record: dict[str, Any], sanitize: Task) -> dict[str, Any]:
+class Upload(Protocol):
+    def pieces(self) -> AsyncIterator[bytes]: ...
+
+
+async def receive_published(files: Files, form: Upload, record: dict[str, Any], sanitize: Task) -> dict[str, Any]:
     """Store and check the current file of a form. Return its type, length and so on, as the service that keeps the
     file's record needs them.
 
@@ -38,7 +42,7 @@ async def receive_published(files: Files, form: FileForm, record: dict[str, Any]
         raise
 
 
-async def _take_checked(files: Files, form: FileForm, record: dict[str, Any], sanitize: Task) -> dict[str, Any]:
+async def _take_checked(files: Files, form: Upload, record: dict[str, Any], sanitize: Task) -> dict[str, Any]:
     received = await files.take_bytes(form.pieces(), record, max_upload_bytes(record))
     if received.outcome is None:
         raise ServiceUnavailable("files")

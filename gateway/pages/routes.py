@@ -83,6 +83,7 @@ from gateway.pages.department import home as department
 from gateway.pages.documents import (
     attachments,
     blank_forms,
+    bulk_blank_forms,
     evidence,
     evidence_requests,
     phone_upload,
@@ -295,6 +296,7 @@ _add(components.router)
 _add(xlsx_exports.router)
 _add(phone_upload.router)
 _add(blank_forms.router)
+_add(bulk_blank_forms.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in CITY:

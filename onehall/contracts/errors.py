@@ -56,6 +56,12 @@ ELSEWHERE = "elsewhere"
 """An argument of `NotPermitted`: another department or region handles the case."""
 
 
+COUNTER_ONLY = "counter-only"
+"""An argument of `NotPermitted`: this item is filed only at a counter."""
+
+NO_AGENTS = "no-agents"
+"""An argument of `NotPermitted`: nobody can apply for this item for another person."""
+
 PERSONS_ONLY = "persons-only"
 """An argument of `NotPermitted`: companies cannot apply for this item."""
 

@@ -78,6 +78,8 @@ class ItemSituation(TypedDict):
 class ItemGuide(TypedDict):
     """What the service guide (办事指南) says in its own words. It is only shown."""
 
+    audience: NotRequired[LanguageText | None]
+    """for whom the service is"""
     conditions: NotRequired[LanguageText | None]
     """who may apply"""
     fee: NotRequired[LanguageText | None]
@@ -165,6 +167,8 @@ class ItemStep(TypedDict):
     """the department that does this step, if it is not the item's own"""
     actions: NotRequired[list[str] | None]
     delegates: NotRequired[list[str] | None]
+    in_person: NotRequired[bool | None]
+    """a visit of the applicant, which staff record"""
     min_days: NotRequired[int | None]
     """the fewest days for this step, in the item's unit"""
     another_officer: NotRequired[bool | None]
@@ -349,6 +353,10 @@ class Item(TypedDict):
     day_unit: NotRequired[Literal["working", "calendar"] | None]
     assurance: NotRequired[int | None]
     """the level of identity assurance that the applicant needs"""
+    handling: NotRequired[Literal["online", "visit", "counter"] | None]
+    """wholly online, checked online and finished in person, or at a counter only"""
+    agents: NotRequired[bool | None]
+    """false if nobody may apply for another person"""
     verified_identity: NotRequired[Literal["required", "optional"] | None]
     """the item's exception to the city's choice"""
     unprovided: NotRequired[list[str] | None]

@@ -65,7 +65,7 @@ objects:
   bulletin: office
   letters: officers
   standard-text: office
-  item-forms: supervisor
+  item-forms: supervisor operator
   member: operator
   person: clerks officers officer-elsewhere other-officer auditor
   client:

@@ -16,6 +16,7 @@ from tests.support.servers.processes import wait_until
 
 ID_CARD = "card"
 """The code of the document with the filer's own ID card."""
+VISIT_PLACE = "市民之家三楼"
 INSPECTION = "inspect"
 INSPECTED_PREMISES = "梧桐巷5号"
 OTHER_PREMISES = "建设路99号"
@@ -34,6 +35,7 @@ class Item:
 class Service(Value):
     documents: tuple[str, ...] = ()
     """Those that the answers call for, if these are not all."""
+    needs_visit = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
 
@@ -134,10 +136,20 @@ class Imported(Service):
         header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
         limits = f"20个工作日,{6 - edition}个工作日"
         guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{REGION},自然人、企业法人,{limits},锅炉合格证"
+        if self.needs_visit:
+            header = f"到办事现场次数,办理地点,{header}"
+            guide = "\n".join(f"1,{VISIT_PLACE},{row}" for row in guide.splitlines())
         file = city.folder / f"{code}.csv"
         file.write_text(f"{header}\n{guide}\n", encoding="utf-8")
         city.run("catalogue", "import", str(file))
         city.run("catalogue", "open", code)
+
+
+class InPerson(Imported):
+    """A guide that is checked online and finished in person."""
+
+    name = "inperson"
+    needs_visit = True
 
 
 class Template(Service):
@@ -178,4 +190,4 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), Template(), Bundle())
+SERVICES = (Written(), Imported(), InPerson(), Template(), Bundle())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tests.journeys.browser import DeadEnd, translate
-from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES
+from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
 from tests.journeys.value import Value
 
@@ -31,6 +31,8 @@ class Course(Value):
             staff.act(journey.number, "accept")
         if journey.combination.service.has_inspection:
             _inspect(journey)
+        if journey.combination.service.needs_visit:
+            _visit(journey)
         _approve_on_page(journey)
         if journey.joint:
             parts = staff.read(f"/joint-cases/{journey.joint}")["parts"]
@@ -48,6 +50,25 @@ def _inspect(journey: Journey) -> None:
     staff = journey.city.staff_api
     staff.send(f"/cases/{journey.number}/steps/{INSPECTION}/record", {"form": {"passed": True}}, "PUT")
     staff.act(journey.number, "finish_step")
+
+
+def _visit(journey: Journey) -> None:
+    """The applicant's side reads where to go. No page approves until a clerk or an officer has recorded the visit."""
+    staff = journey.city.staff_api
+    url = f"/cases/{journey.number}"
+    version = {"_version": staff.read(url)["sequence"]}
+    page = journey.city.desk.post(f"{url}/actions", version | {"action": "approve"})
+    journey.record("identity.visit", translate("rule.visitRecorded") in page.text, page)
+    agent = journey.responder
+    if agent and agent.person.can_sign_in:
+        pages = journey.combination.channel.pages(agent)
+        browser = pages.browser(journey, agent)
+        page = browser.open(pages.base + url)
+        journey.record("next-step.visit", VISIT_PLACE in page.text and "finish_step" not in page.html, page)
+        if pages.name == "counter":
+            browser.post(f"{pages.base}{url}/next", version | {"action": "record_visit"}).require_ok()
+            return
+    journey.city.desk.post(f"{url}/actions", version | {"action": "finish_step"}).require_ok()
 
 
 def _approve_on_page(journey: Journey) -> None:

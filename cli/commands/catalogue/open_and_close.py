@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections import Counter
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from typing import Final
 
 import click
@@ -21,7 +22,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.city import Directory
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.item_opening import DepartmentItem
-from services.cases.catalogue import cache
+from services.cases.catalogue import cache, store
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -38,6 +39,12 @@ _REASONS: Final = {
     "long-form": "written in the long form; use `onehall catalogue withdraw`",
     "part": "a part of an open joint item; close or withdraw that first",
 }
+_DOUBTS: Final = {
+    "visit": "{count:,} need a visit, which staff record before they approve",
+    "counter": "{count:,} can be filed only at a counter",
+    "audience": "{count:,} do not say who may apply, so both people and companies can",
+    "blank": "{count:,} demand a form without a blank; upload blanks at /department/blank-forms",
+}
 _MAX_EXAMPLES: Final = 3
 
 
@@ -49,18 +56,36 @@ def _selection(command: Callable[..., None]) -> Callable[..., None]:
 
 @click.command("open")
 @_selection
-def open_items(codes: tuple[str, ...], department: str | None, every: bool) -> None:
-    """Open service guides, so that people can apply in all channels.
+@click.option(
+    "--new-since",
+    "since",
+    type=click.DateTime(["%Y-%m-%d", "%Y-%m-%dT%H:%M:%S%z"]),
+    metavar="TIME",
+    help="Only services that were added since this day or time, and have never been open.",
+)
+@click.option("--dry-run", "is_dry", is_flag=True, help="Count what is doubtful, and open nothing.")
+def open_items(
+    codes: tuple[str, ...], department: str | None, every: bool, since: datetime | None, is_dry: bool
+) -> None:
+    """Open service guides, so that people can apply.
 
     A service needs both time limits, and an officer of its department who works in its region. --department and --all
     leave out the others and guides without materials, and say why. Named services are all opened, or none.
     """
     catalogue, directory, rows = _select(codes, department, every)
+    if since:
+        with cases_database().transaction() as session:
+            new = store.list_new_since(session, since.astimezone())
+        rows = [row for row in rows if row["code"] in new]
     closed = [row for row in rows if row["state"] not in _IS_OPEN]
     possible = _possible(closed, ("guide", "no-documents") if codes else ("guide",), "opened" if codes else None)
     staffed = _with_officers(catalogue, directory, [catalogue.get(code) for code in possible])
     if len(staffed) < len(possible) and (codes or not staffed):
         raise click.ClickException(translate("nothing was opened: officers are missing"))
+    _print_doubts(closed, set(staffed))
+    if is_dry:
+        click.echo(translate("{count:,} would be opened; nothing was changed").format(count=len(staffed)))
+        return
     summary = translate("{done:,} opened, {same:,} open already, {left:,} left out")
     _change(staffed, summary, len(rows), len(closed), online=True)
 
@@ -120,10 +145,20 @@ def _possible(rows: Sequence[DepartmentItem], states: Sequence[str], undone: str
     if by_reason and undone:
         refuse((f"{code}: {reason}" for reason, codes in by_reason.items() for code in codes), undone)
     for reason, codes in by_reason.items():
-        examples = ", ".join(codes[:_MAX_EXAMPLES]) + (", ..." if len(codes) > _MAX_EXAMPLES else "")
         click.echo(translate("{count:,} left out: {reason}").format(count=len(codes), reason=reason), err=True)
-        click.echo(f"  {examples}", err=True)
+        click.echo(f"  {_examples(codes)}", err=True)
     return [row["code"] for row in rows if row["state"] in states]
+
+
+def _print_doubts(rows: Sequence[DepartmentItem], opened: set[str]) -> None:
+    for doubt, template in _DOUBTS.items():
+        if names := [row["name"]["zh-Hans"] for row in rows if row["code"] in opened and doubt in row["doubts"]]:
+            click.echo(translate(template).format(count=len(names)), err=True)
+            click.echo(f"  {_examples(names)}", err=True)
+
+
+def _examples(names: Sequence[str]) -> str:
+    return ", ".join(names[:_MAX_EXAMPLES]) + (", ..." if len(names) > _MAX_EXAMPLES else "")
 
 
 def warn_of_missing_officers(items: Sequence[ServiceItem]) -> None:

@@ -53,6 +53,7 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
         "ahead": _ahead(file, page),
         "result": file["result"],
         "department": status_text.department_of(file, page.translate),
+        "guide": file["item"].get("guide", {}),
         "office": contacts["office"],
         "halls": contacts["halls"][:1],
         "news_at": _live_updates_url(page, file["case"]),
@@ -99,6 +100,8 @@ def _who(page: Page, entry: HistoryEntry, file: CaseFile) -> dict[str, str]:
 def _confirmed_by(page: Page, entry: HistoryEntry, file: CaseFile) -> str:
     """Return who has confirmed a step of the applicant in their place, or an empty string."""
     if entry["actor"] == CITIZEN or entry["details"]["step"] not in file.get("steps", {}).get("of_applicant", ()):
+        return ""
+    if workflow_steps.is_visit(file, entry["details"]["step"]):
         return ""
     if entry["actor"] == PARTNER:
         name = partner_of(page, file)

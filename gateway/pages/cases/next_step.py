@@ -38,6 +38,7 @@ class NextStep:
     is_fetched_at: bool = False
     is_wish: bool = False
     action: str = ""
+    is_visit: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +90,17 @@ def _originals(shown: Shown) -> str:
     brought = [each for each in documents if each.get("code") in named and each.get("electronic") is False]
     names = shown.translate("list.comma").join(shown.translate.pick(each["name"]) for each in brought)
     return shown.translate("next.originals", names=names) if names else ""
+
+
+def _visit(shown: Shown) -> NextStep | None:
+    step = workflow_steps.current_of(shown.file, shown.translate)
+    if step is None or not (step.is_visit and step.is_awaited):
+        return None
+    things = [shown.translate("in-person.identity")]
+    things += [document["name"] for document in shown.documents if document["is_required"] or document["files"]]
+    note = workflow_steps.instructions_of(shown.file)
+    also = "" if shown.file["item"].get("agents", True) else shown.translate("item.no-agents")
+    return NextStep(shown.translate("in-person.come"), things=things, note=note, also=also, is_visit=True)
 
 
 def _confirm(shown: Shown) -> NextStep | None:
@@ -210,6 +222,7 @@ def _rate(shown: Shown) -> NextStep | None:
 
 _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _answer,
+    _visit,
     _confirm,
     _review_evidence,
     _hand_in,

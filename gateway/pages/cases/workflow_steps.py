@@ -22,6 +22,7 @@ class CurrentStep:
     name: str
     is_awaited: bool
     files_name: str = ""
+    is_visit: bool = False
 
 
 def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
@@ -32,7 +33,15 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
         each["files"] for each in file["item"].get("steps", ()) if "files" in each and each["code"] == _current(file)
     )
     files_name = next((translate.pick(each["name"]) for each in asked), "")
-    return CurrentStep(name, is_awaited, files_name) if name and file["case"]["status"] in OPEN else None
+    return (
+        CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)))
+        if name and file["case"]["status"] in OPEN
+        else None
+    )
+
+
+def is_visit(file: CaseFile, code: str | None) -> bool:
+    return any(step["code"] == code and step.get("in_person") for step in file["item"].get("steps", ()))
 
 
 def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:

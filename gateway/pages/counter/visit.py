@@ -33,6 +33,7 @@ BEGUN: Final = "draft"
 DELIVER: Final = "deliver"
 ACCEPT: Final = "accept"
 CONFIRM: Final = "finish_step"
+RECORD_VISIT: Final = "record_visit"
 UNDO: Final = "undo"
 FAMILY: Final = "family"
 """A value of the parameter `done` in the page's URL. The page then says that somebody may now act for the citizen in
@@ -126,9 +127,11 @@ async def do_next(page: ThisPage, number: str) -> Response:
         if action == ACCEPT:
             await act(page, clerk, number, action, seen=seen)
             return RedirectResponse(f"{START}cases/{number}/receipt", 303)
-        if action == CONFIRM:
-            await page.call(cases.act_on_case, number, action, None, None, None, version_in(posted))
-            return RedirectResponse(f"{START}?done={action}", 303)
+        if action in (CONFIRM, RECORD_VISIT):
+            # nobody can record their own visit
+            call = page.rpc.by(clerk.actor).call if action == RECORD_VISIT else page.call
+            await call(cases.act_on_case, number, CONFIRM, None, None, None, version_in(posted))
+            return RedirectResponse(f"{START}?done={CONFIRM}", 303)
         if action == DELIVER:
             case = await act(page, clerk, number, action, way="counter")
         elif action in TAKE:

@@ -14,7 +14,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import Status
-from onehall.contracts.responses.item_opening import State
+from onehall.contracts.responses.item_opening import Doubt, State
 
 HERE: Final = "/department/items"
 router = APIRouter(prefix=HERE)
@@ -73,11 +73,12 @@ async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = ""
 
 
 async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **outcome: Any) -> Response:
-    found = await page.call(cases.list_department_items, q, TABS.get(tab, ()), number)
+    selection: tuple[str, ...] = (tab,) if tab in get_args(Doubt) else TABS.get(tab, ())
+    found = await page.call(cases.list_department_items, q, selection, number)
     tabs = {name: sum(found["counts"].get(state, 0) for state in states) for name, states in TABS.items()}
     tab_of = {state: name for name, states in TABS.items() for state in states}
     total = sum(found["counts"].get(state, 0) for state in get_args(State))
-    tab = tab if tab in TABS else ""
+    tab = tab if selection else ""
     return page.render(
         "department/item_opening.html",
         status,

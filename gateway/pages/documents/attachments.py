@@ -88,6 +88,7 @@ def described(
                 "is_past": document.get("is_past", False),
                 "name": page.translate("rows.document", document=name, name=owners[code]) if code in owners else name,
                 "hint": page.translate.pick(document.get("hint")),
+                "is_form": document.get("is_form", False),
                 "blank": document.get("blank"),
                 "sample": document.get("sample"),
                 "is_required": document["required"],

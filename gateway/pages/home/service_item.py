@@ -40,6 +40,8 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
         item=item,
         situation=situation,
         parts=parts,
+        handling=_strictest_handling(item, parts),
+        allows_agents=all(offered.get("agents", True) for offered in (item, *parts)),
         procedure=procedure,
         promised=promised,
         statutory=statutory,
@@ -47,3 +49,8 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
         paragraphs=paragraphs,
         qr=inline_svg(url) if page.channel is KIOSK_CHANNEL else "",
     )
+
+
+def _strictest_handling(item: dict[str, Any], parts: list[dict[str, Any]]) -> str | None:
+    stated = {offered.get("handling") for offered in (item, *parts)}
+    return next((handling for handling in ("counter", "visit") if handling in stated), item.get("handling"))

@@ -74,6 +74,11 @@ def _who(e: Editing) -> Iterator[Field]:
     elif "audience" not in e.source:
         audiences = {"": e.t("item-option.audience-unchosen")} | audiences
     yield field(e, "audience", "select", options=audiences)
+    if "generated" in e.source:
+        yield field(e, "guide.audience")
+    yield field(
+        e, "agents", "select", options={True: e.t("agents.allowed"), False: e.t("agents.excluded")}, default=True
+    )
     demands = {"": e.t("verified-identity.city")} | options(e, "verified-identity.", "required optional")
     yield field(e, "verified_identity", "select", options=demands)
     yield field(e, "assurance", "select", options={n: e.t.word("assurance", n) for n in (1, 2, 3)}, default=1)
@@ -87,6 +92,9 @@ def _where(e: Editing) -> Iterator[Field]:
         is_new_text = text and text != e.draft["source"].get("cross_region", {}).get("text")
         e.put(("cross_region",), {"scope": scope} | ({"text": text} if is_new_text else {}))
 
+    if "parts" not in e.source:
+        kinds = {"": e.t("handling.unknown")} | options(e, "handling.", "online visit counter")
+        yield field(e, "handling", "select", options=kinds)
     # no tick must be an error, and not the default of all channels
     write = partial(e.put, ("channels",))
     yield field(

@@ -31,6 +31,7 @@ _SECTIONS: Final = {"form": "questions", "documents": "documents", "steps": "pro
 _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
+    "handling": "handling",
     "holder": "document-holder",
     "verified_identity": "verified-identity",
     "themes": "theme",
@@ -143,6 +144,7 @@ class _Words:
         form = Form.of(item)
         outline: dict[str, Any] = {
             "assurance": 1,
+            "agents": True,
             "verified_identity": "city",
             "rules": _other_rules(item.get("form", {})),
         }

@@ -8,6 +8,10 @@ State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "
 """A `guide` can be opened, and one with `no-documents` only singly. An `open` item can be closed, unless it is written
 in the `long-form` or is a `part` of an open joint item. A `new` one is only a draft."""
 
+Doubt = Literal["visit", "counter", "audience", "blank"]
+"""What to check before opening: a service needs a visit, is for the counter only, has an unknown audience, or demands a
+form without a blank."""
+
 
 class DepartmentItem(TypedDict):
     """`missing` has the keys that its source needs to be opened. Siblings share a draft, which has `draft_code`."""
@@ -20,6 +24,7 @@ class DepartmentItem(TypedDict):
     missing: list[str]
     documents: int
     has_forms: bool
+    doubts: NotRequired[list[Doubt]]
     draft: NotRequired[Status]
     draft_code: NotRequired[str]
 
@@ -30,6 +35,8 @@ class DepartmentItems(TypedDict):
 
     items: list[DepartmentItem]
     counts: dict[State | Status, int]
+    doubts: NotRequired[dict[Doubt, int]]
+    """Counts the items that are ready to open."""
     page: int
     pages: int
     bundles: dict[str, dict[str, str] | str]
@@ -41,3 +48,14 @@ class ItemsChanged(TypedDict):
 
     codes: list[str]
     left: int
+
+
+class ServiceForm(TypedDict):
+    """A material that applicants fill in. `kinds` are those of its files: `blank` and `sample`."""
+
+    item: str
+    item_name: str
+    department: str
+    document: str
+    name: str
+    kinds: list[str]

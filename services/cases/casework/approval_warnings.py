@@ -1,4 +1,4 @@
-"""What an officer confirms before an approval. None of it forbids one, because only a person can judge it."""
+"""What an officer confirms before an approval. Only a missing visit forbids one: the rest a person must judge."""
 
 from __future__ import annotations
 
@@ -45,6 +45,8 @@ def require_confirmed(
     confirmed = sent.confirmed
     if confirmed is None:
         return change
+    if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
+        raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
     identity = list(_identity_warnings(tx, item, change.case))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]

@@ -253,7 +253,18 @@ def file_of(
         file["granted_before"] = result_queries.granted_before(tx, number, item)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)
+    if item.handling == "visit":
+        _hide_approval_before_visit(file, case, item.procedure)
     return file
+
+
+def _hide_approval_before_visit(file: CaseFile, case: Case, procedure: Procedure) -> None:
+    step = procedure.step(case.step, case.status)
+    if case.status == states.SUBMITTED:
+        step = procedure.after_acceptance
+    if step.in_person:
+        file["actions"] = [action for action in file["actions"] if action != "approve"]
+        file["decisions"] = [decision for decision in file["decisions"] if decision != "accept_and_approve"]
 
 
 def _steps(

@@ -44,6 +44,7 @@ NEW_KEYS: Final = {
     ),
     "0.6.0": NewKeys(
         of_item=(
+            *("handling", "agents", "guide.audience", "steps.in_person"),
             "documents.holder",
             "result.effect",
             "verified_identity",

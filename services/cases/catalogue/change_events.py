@@ -15,7 +15,16 @@ from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.store import PublishedVersion
 
 FIELDS: Final = {
-    "procedure": ("steps", "parts", "channels", "cross_region", "provisional_acceptance", "online"),
+    "procedure": (
+        "steps",
+        "parts",
+        "channels",
+        "handling",
+        "agents",
+        "cross_region",
+        "provisional_acceptance",
+        "online",
+    ),
     "documents": ("documents", "commitment"),
     "limits": ("promised_days", "statutory_days", "day_unit"),
     "fee": ("fee",),

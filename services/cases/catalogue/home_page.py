@@ -130,4 +130,4 @@ def _first(code: str, items: Sequence[ServiceItem], filed: Sequence[ServiceItem]
 
 
 def _view(item: ServiceItem) -> dict[str, Any]:
-    return {"code": item.code, "name": item.name, "online": item.is_online, "joint": item.is_joint}
+    return {"code": item.code, "name": item.name, "online": item.is_remote, "joint": item.is_joint}

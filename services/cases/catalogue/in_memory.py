@@ -94,7 +94,7 @@ class Filter:
             (not self.department or _is_one(item.department, self.department))
             and (not self.kind or _is_one(item.kind, self.kind))
             and (not self.audience or item.description["audience"] in (self.audience, "any"))
-            and (self.online is None or self.online == item.is_online)
+            and (self.online is None or self.online == (item.is_online if self.channel else item.is_remote))
             and (not self.theme or self.theme in item.themes)
             and (not self.channel or item.is_filed_at(self.channel))
         )

@@ -91,6 +91,10 @@ properties:
   assurance: {enum: [1, 2, 3]}
   # an exception to the city's choice; a second factor gives level 2, but no verified identity
   verified_identity: {enum: [required, optional]}
+  # wholly online, checked online and finished in person, or at a counter only. Without it, pages claim none of these
+  handling: {enum: [online, visit, counter]}
+  # false if nobody may apply for another person
+  agents: {type: boolean}
   promised_days: {type: integer, minimum: 0, maximum: 3660}
   statutory_days: {type: integer, minimum: 1, maximum: 3660}
   day_unit: {enum: [working, calendar]}
@@ -110,6 +114,8 @@ properties:
     additionalProperties: false
     minProperties: 1
     properties:
+      # for whom the service is. A generated item for `any` audience without this has an unknown one
+      audience: {$ref: "#/$defs/languages"}
       # who may apply
       conditions: {$ref: "#/$defs/languages"}
       # a fee without a known amount. An item that has neither this nor `fee` has an unknown fee
@@ -209,6 +215,8 @@ properties:
               - delegate
         # departments that the step may be passed to
         delegates: {type: array, maxItems: 10, uniqueItems: true, items: {$ref: "#/$defs/code"}}
+        # a step of the applicant that is a visit to the office, so only staff can confirm it
+        in_person: {const: true}
         # it cannot be completed before so many whole days have passed, in the item's unit
         min_days: {type: integer, minimum: 1, maximum: 366}
         # whoever has ended the previous step of staff cannot end this one

@@ -56,7 +56,7 @@ class Selection:
             "department": self._count(replace(filters, department=None), lambda item: (item.department,)),
             "kind": self._count(replace(filters, kind=None), lambda item: (item.kind,)),
             "audience": self._count(replace(filters, audience=None), _audiences_of),
-            "online": self._count(replace(filters, online=None), lambda item: ("yes",) if item.is_online else ()),
+            "online": self._count(replace(filters, online=None), lambda item: ("yes",) if item.is_remote else ()),
         }
 
     def _count(self, filters: Filter, values_of: Callable[[ServiceItem], Iterable[str]]) -> Counter[str]:

@@ -33,6 +33,7 @@ _LISTED = (
     "audience",
     "online",
     "generated",
+    "handling",
     "promised_days",
     "day_unit",
     "fee",
@@ -112,6 +113,26 @@ class ServiceItem:
     def is_online(self) -> bool:
         """Whether a case can be filed here. If not, the item only says which department offers it."""
         return bool(self.description["online"])
+
+    @property
+    def handling(self) -> str | None:
+        """How far the service is online: `online`, `visit` or `counter`. None if nobody has said so."""
+        return self.description.get("handling")
+
+    @property
+    def is_remote(self) -> bool:
+        """Whether a case can be filed away from a counter."""
+        return self.is_online and self.handling != "counter"
+
+    @property
+    def allows_agents(self) -> bool:
+        return bool(self.description.get("agents", True))
+
+    @property
+    def is_audience_unknown(self) -> bool:
+        """An import lets everybody apply if its list does not say who may."""
+        is_stated = "audience" in self.description.get("guide", ())
+        return self.is_generated and self.description["audience"] == "any" and not is_stated
 
     @property
     def is_withdrawn(self) -> bool:

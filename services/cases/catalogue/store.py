@@ -49,6 +49,10 @@ _NEWEST_SOURCE = text(
 _OLDEST_FIRST = text(
     "SELECT code FROM item_versions WHERE code = ANY(:codes) GROUP BY code ORDER BY min(published_at), code"
 )
+_NEW_SINCE = text(
+    "SELECT code FROM item_versions GROUP BY code"
+    " HAVING min(published_at) >= :since AND NOT bool_or(content -> 'online' = 'true')"
+)
 _VERSION = text("SELECT content FROM item_versions WHERE code = :code AND version = :version")
 _LAST_OPEN = text(
     "SELECT content, origin FROM item_versions WHERE code = :code AND content -> 'withdrawn' IS NULL"
@@ -140,6 +144,11 @@ def list_systems(session: Session) -> dict[str, ChosenSystem]:
 def list_clients(session: Session, codes: Iterable[str], now: datetime) -> dict[str, list[str]]:
     """Return the names of the departments' systems and of the partners that use these items, by item."""
     return {row.item: sorted(row.clients) for row in session.execute(_CLIENTS, {"codes": list(codes), "now": now})}
+
+
+def list_new_since(session: Session, since: datetime) -> set[str]:
+    """Return the items that were first published since then, and have never been open."""
+    return set(session.execute(_NEW_SINCE, {"since": since}).scalars())
 
 
 def get_revision(session: Session) -> int:

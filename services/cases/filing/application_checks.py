@@ -19,6 +19,7 @@ from services.cases.documents.declarations.domain import require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
+from services.cases.filing.route_check import require_route
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER, PARTNER
@@ -103,6 +104,7 @@ def require_offered(
         raise ItemIsJoint(item.code) if item.is_joint else NotFound("joint item", item.code)
     if not item.is_online:
         raise ItemNotOnline(item.code)
+    require_route(catalogue, actor, item)
     roles.require_audience(actor, item.description["audience"])
     roles.require_assurance(actor, item.assurance)
     if application.item_version in (None, item.version):

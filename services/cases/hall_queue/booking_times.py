@@ -32,11 +32,13 @@ def get_free_times(tx: Transaction, item: str, hall: str = "", day: str = "", di
     # any step of the applicant besides filing and correcting may be one in person
     later = found.description.get("steps", [])[1:]
     has_steps = any(each["role"] == "applicant" and each["code"] != "correct" for each in later)
+    # an imported guide has the usual steps, whatever the office really does
+    is_unknown = found.is_generated and found.handling is None
     return {
         "item": found.code,
         "item_name": tx.catalogue.name_of(found.code),
-        "is_online": found.is_online,
-        "needs_no_visit": found.is_online and not is_collected and not has_steps,
+        "is_online": found.is_remote,
+        "needs_no_visit": found.is_remote and not (is_collected or has_steps or is_unknown),
         "halls": list(offered),
         "hall": chosen,
         "days": days,

@@ -688,7 +688,7 @@ events:
     body: |
       The next step of your application for "{{ item }}" ({{ number }}) is yours{% if step %}: {{ step }}{% endif %}.
 
-      Open your application to see what to do. When you have done it, confirm it there or at a counter. We continue after that, and the time limit is paused until then.
+      Open your application to see what to do, and where. We continue once the step is confirmed, and the time limit is paused until then.
 
   reminder.result-waiting:
     subject: "You have not collected your result yet: {{ item }}"

@@ -70,6 +70,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
+    *("handling.", "item-handling.", "opening-doubt."),
     *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",
     "queue.fault-",

@@ -14,6 +14,7 @@ from services.cases.catalogue.data_import import material_conditions
 from services.cases.catalogue.data_import.code_mapping import SEPARATORS, Words, meaning_of
 from services.cases.catalogue.data_import.columns import headings_of, label_of, labels
 from services.cases.catalogue.data_import.guide_rows import Guide, numbers_in
+from services.cases.catalogue.data_import.handling import read_handling
 from services.cases.catalogue.data_import.sheet_reader import Row
 from services.cases.catalogue.data_import.text_cleanup import fingerprint, is_none, split_materials
 from services.cases.catalogue.data_import.time_limit_parser import read_limits
@@ -22,6 +23,7 @@ from services.cases.catalogue.data_import.time_limit_parser import read_limits
 _MAX_TEXT, _MAX_ENTRIES, _MAX_KEYWORD, _MAX_THEMES = 5000, 50, 60, 5
 _AMOUNT: Final = re.compile(r"(?:¥|人民币)?((?:[0-9]{1,9}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,2})(?:\.[0-9]{1,2})?)元?")
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
+_EVERYBODY: Final = {"zh-Hans": "个人和单位", "en": "People and organisations"}
 _NO_SITUATION: Final = "以上都不是"
 
 Entry = TypeVar("Entry")
@@ -40,8 +42,12 @@ class GuideContents:
         audiences = self._words.read_all(head, "audience")
         limits, note = read_limits(head, self._words)
         fee, fee_text = self._fee()
-        guide = {column: self._cell(column) for column in ("conditions", "place", "hours", "phone", "complaints")}
+        guide: dict[str, Any] = {
+            column: self._cell(column) for column in ("conditions", "place", "hours", "phone", "complaints")
+        }
         guide |= {"fee": self._text("fee", fee_text), "time_limits": self._text("promised_note", note)}
+        if len(audiences) > 1 or audiences == ["any"]:
+            guide["audience"] = _EVERYBODY
         keywords = dict.fromkeys(each[:_MAX_KEYWORD] for each in SEPARATORS.split(head["keywords"]) if each)
         # without a theme, an item gets that of its department, which says more than "others"
         themes = [each for each in self._words.read_all(head, "themes") if each != "others"]
@@ -56,7 +62,7 @@ class GuideContents:
             result=_filled(name=self._cell("result")),
             questions=self._questions(),
         )
-        return limits | ({} if fee is None else {"fee": fee}) | contents
+        return limits | ({} if fee is None else {"fee": fee}) | contents | read_handling(head, self._words)
 
     def _cell(self, column: str) -> str:
         """Return a text without the heading that some portals repeat in it."""

@@ -18,6 +18,12 @@ columns:
   operation: 同步类型 cd_operation
   version: 事项版本 版本号 task_version
   audience: 服务对象 办理对象 办事对象 申请对象 申报对象 适用对象 面向对象 申请主体 server_type serve_type
+  is_online: 是否网办 是否可网办 是否支持网办 是否网上办理 是否支持网上办理 是否可网上办理 能否网办
+  channels: 办理形式 办理方式 办理渠道 handle_type
+  online_depth: 网办深度 网上办理深度 网办等级 online_handle_depth
+  visits: 到办事现场次数 到现场次数 到窗口次数 跑动次数 跑腿次数 现场办理次数 最多跑动次数 limit_scene_num
+  cross_region: 通办范围 handle_area
+  agents: 是否可代办 是否允许代办 是否支持代办 可否代办
   promised_days: 承诺办结时限 承诺时限 承诺期限 承诺办理时限 承诺办结期限 承诺办结时间 承诺时间 承诺天数 承诺审批时限 promise_day 办理时限 办结时限 办理期限
   promised_unit: 承诺办结时限单位 承诺时限单位 承诺期限单位 承诺办结时限类型 承诺时限类型 promise_type promise_day_type
   promised_note: 承诺办结时限说明 承诺时限说明 承诺期限说明 时限说明 promise_explain promise_day_explain
@@ -75,6 +81,27 @@ words:
     organisation: 法人 企业法人 事业法人 社会组织法人 非法人企业 行政机关 其他组织 企业 单位 事业单位 社会组织 社会团体 非法人组织 机关 组织 营利法人
       非营利法人 特别法人 个体工商户 2 3 4 5 6 7 9
     any: 不限 全部 均可
+  is_online:
+    "yes": 是 可网办 支持 可以 √ Y true 1
+    "no": 否 不可网办 不支持 不可以 × N false 0
+  agents:
+    "yes": 是 可代办 支持 允许 可以 √ Y true 1
+    "no": 否 不可代办 不支持 不允许 不可以 × N false 0
+  channels:
+    counter: 窗口办理 窗口 现场办理 现场 线下办理 线下 大厅办理 窗口申请 1
+    online: 网上办理 网上 线上办理 线上 在线办理 网上申请 网上申报 网办 移动端办理 掌上办理 自助终端办理 自助办理 2
+    post: 快递申请 快递办理 邮寄办理 邮寄申请 邮寄 快递 3
+  # bare numbers are four levels in some systems and seven in others, so only words are read
+  online_depth:
+    counter: 信息发布 互联网咨询 网上咨询 一级 I级 1级
+    visit: 材料预审 网上预审 互联网预审 互联网收件 互联网受理 材料核验 原件核验 二级 II级 2级 三级 III级 3级
+    online: 全程网办 全流程网办 全程网上办理 互联网办理 互联网办理结果信息反馈 互联网电子证照反馈 四级 IV级 4级
+  # systems also number these differently
+  cross_region:
+    none: 不通办 不支持通办 不可通办 否 全县 全镇 全乡 跨村 跨镇 本级
+    city: 全市 全市通办 市内通办 同城通办 跨县
+    province: 全省 全省通办 省内通办 跨市
+    nation: 全国 全国通办 跨省通办 跨省
   day_unit:
     working: 工作日 个工作日 工作天 working_days 1
     calendar: 自然日 个自然日 日历日 日历天 自然天 calendar_days 2

@@ -14,6 +14,7 @@ from chassis.domain import department_codes
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
+from services.cases.catalogue.source.handling_compiler import compile_handling
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
 from services.cases.catalogue.source.question_compiler import (
@@ -98,6 +99,7 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
         item = defaults()["item"] | {"steps": compile_steps([])} | item
     if "usual_steps" in own and "steps" in item:
         item["steps"] = [each | own["usual_steps"].get(each["code"], {}) for each in item["steps"]]
+    item |= compile_handling(item)
     if "documents" in item:
         _expand_documents(item, links)
     if online:

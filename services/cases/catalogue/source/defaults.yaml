@@ -16,6 +16,7 @@ steps:
   apply: {zh-Hans: 申请, en: Application}
   accept: {zh-Hans: 核对材料, en: Checking the documents}
   correct: {zh-Hans: 补充材料（一次说清）, en: Adding what is missing (we name everything at once)}
+  visit: {zh-Hans: 到现场办理, en: Visit in person}
   decide: {zh-Hans: 审核, en: Review and decision}
   issue: {zh-Hans: 发放结果, en: Issuing the result}
   refuse: {zh-Hans: 不予办理，说明理由, en: "Refusal, with the reasons"}

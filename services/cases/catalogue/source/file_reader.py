@@ -124,7 +124,12 @@ def path_in_source(source: Source, path: str) -> str:
         rest = re.sub("only_if|only_within", "if", rest)
         return f"$.{part}.{list(source[part])[int(index)]}{rest}" if isinstance(source.get(part), dict) else path
     if (found := re.fullmatch(r"\$\.steps\[(\d+)\](.*)", path)) and is_plain(source.get("steps", ())):
-        return _path_in_steps(source.get("steps", []), int(found[1]) - FIRST_OWN, found[2])
+        steps = source.get("steps", [])
+        index = int(found[1]) - FIRST_OWN
+        if source.get("handling") == "visit" and index == len(steps):
+            # the compiler has put the visit before the last step
+            index -= 1
+        return _path_in_steps(steps, index, found[2])
     if path.startswith("$.result.granted.properties.") and "asks" in source.get("result", ()):
         return f"$.result.asks{_path_in_questions(source['result']['asks'], path)}"
     if "form" in source or not path.startswith("$.form"):

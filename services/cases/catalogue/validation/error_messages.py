@@ -312,6 +312,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "只能用於受理以後、由工作人員辦理的中間環節或審批環節；申請人的環節只能有 files",
         "this is only for steps of staff between the acceptance and an end; a step of the applicant can have files",
     ),
+    "visit-step": (
+        "handling: visit 须与一个带 in_person: true 的申请人环节同时使用",
+        "handling: visit 須與一個帶 in_person: true 的申請人環節同時使用",
+        "use `handling: visit` together with a step of the applicant that has `in_person: true`",
+    ),
     "step-endless": (
         "从这个步骤走不到结束：{path}",
         "從這個步驟走不到結束：{path}",

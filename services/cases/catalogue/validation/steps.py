@@ -46,6 +46,7 @@ def errors_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Localiz
 
 def errors_of_rules(description: Mapping[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     """Yield the errors in the rules of steps whose graph is valid. A rule in the wrong step would never be checked."""
+    yield from _errors_of_visits(description)
     for index, written in enumerate(description["steps"]):
         if not (keys := [key for key in _RULES if key in written]):
             continue
@@ -59,6 +60,16 @@ def errors_of_rules(description: Mapping[str, Any]) -> Iterator[tuple[str, Local
             yield f"{at}.days", error_messages.localize("too-small", limit=str(step.min_days))
         if step.form:
             yield from _errors_of_form(f"{at}.form", step.form)
+
+
+def _errors_of_visits(description: Mapping[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    visits = [step["code"] for step in description["steps"] if step.get("in_person")]
+    is_promised = description.get("handling") == "visit"
+    if not visits and not is_promised:
+        return
+    procedure = Procedure.of(description)
+    if not (is_promised and visits and all(procedure.waits(procedure.steps[code]) for code in visits)):
+        yield "$.handling", error_messages.localize("visit-step")
 
 
 def _errors_of_form(json_path: str, schema: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:

@@ -12,8 +12,10 @@ from typing import Any, Final, TypedDict
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.files import DEFAULT_TYPES, FORM_TYPES, LEGACY_TYPES, MAX_BYTES, OFD
 from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.item_opening import ServiceForm
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.blank_forms import load_blank_forms, with_blank_forms
+from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import blank_form_store as store
@@ -54,6 +56,26 @@ def list_blank_forms(tx: Transaction, code: str) -> ItemForms:
     documents = with_blank_forms(item.description, load_blank_forms(tx.session, item.code)).get("documents", ())
     forms = [each for each in documents if each.get("is_form")]
     return {"code": item.code, "name": item.name, "documents": forms, "types": list(TYPES)}
+
+
+def get_service_forms(tx: Transaction) -> list[ServiceForm]:
+    """Return the forms of all items to which the actor may attach files."""
+    _require_role(tx)
+    files = load_blank_forms(tx.session)
+    return [
+        ServiceForm(
+            item=item.code,
+            item_name=item.name["zh-Hans"],
+            department=item.department,
+            document=document["code"],
+            name=document["name"]["zh-Hans"],
+            kinds=list(files.get((item.code, document["code"]), ())),
+        )
+        for item in sliced(list(tx.catalogue.all()))
+        if _is_own(tx, item) and not item.is_withdrawn
+        for document in item.description.get("documents", ())
+        if document.get("is_form")
+    ]
 
 
 def get_blank_form(tx: Transaction, code: str, document: str, kind: str) -> StoredFile:
@@ -98,12 +120,19 @@ def _clear(tx: Transaction, slot: store.Slot) -> None:
     store.discard(tx.session, slot, tx.now + GRACE)
 
 
-def _require_own(tx: Transaction, code: str) -> ServiceItem:
-    actor = tx.actor
-    if not (actor.has_role("supervisor") or actor.has_role("editor")):
+def _require_role(tx: Transaction) -> None:
+    if not any(map(tx.actor.has_role, ("supervisor", "editor", "operator"))):
         raise NotPermitted("attach_blank_form")
+
+
+def _is_own(tx: Transaction, item: ServiceItem) -> bool:
+    return tx.actor.has_role("operator") or is_competent(tx.actor, item.department, item.region)
+
+
+def _require_own(tx: Transaction, code: str) -> ServiceItem:
+    _require_role(tx)
     item = tx.catalogue.get(code)
-    if not is_competent(actor, item.department, item.region):
+    if not _is_own(tx, item):
         raise NotPermitted("attach_blank_form")
     return item
 

@@ -30,6 +30,7 @@ class AttachmentEntrypoints(CasesBase):
     take_unchecked = rpc_in_transaction(attachment_commands.take_unchecked)
     take_unwanted = rpc_in_transaction(attachment_commands.take_unwanted)
     forget_attachments = rpc_in_transaction(attachment_commands.forget_attachments)
+    get_service_forms = rpc_in_transaction(blank_forms.get_service_forms)
     list_blank_forms = rpc_in_transaction(blank_forms.list_blank_forms)
     get_blank_form = rpc_in_transaction(blank_forms.get_blank_form)
     begin_blank_form = rpc_in_transaction(blank_forms.begin_blank_form)

@@ -31,6 +31,7 @@ from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
 from services.cases.filing.drafts.views import draft_view, saved_view
+from services.cases.filing.route_check import require_route
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 
@@ -122,6 +123,7 @@ def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, i
         raise NotFound("draft", draft_id)
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
+    require_route(tx.catalogue, applicant, offered)
     roles.require_audience(applicant, offered.description["audience"])
     if item_version is not None:
         offered = tx.item(offered.code, item_version)

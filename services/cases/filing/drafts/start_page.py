@@ -20,6 +20,7 @@ from services.cases.filing.drafts.existing_applications import list_existing
 from services.cases.filing.drafts.queries import list_drafts
 from services.cases.filing.eligibility import domain
 from services.cases.filing.eligibility.views import unmet_condition_view
+from services.cases.filing.route_check import require_route
 from services.cases.rules import answer_validation, validation
 from services.cases.rules.case_number import filing_day
 
@@ -35,6 +36,7 @@ def get_start(
     `ItemNotOnline`, or the errors of `require_verified`.
     """
     offered = tx.catalogue.get_online(item)
+    require_route(tx.catalogue, tx.actor, offered)
     require_verified(tx, item, account)
     drafts, existing = list_drafts(tx, item)["items"], list_existing(tx, offered)
     conditions: Sequence[Mapping[str, Any]] = offered.description.get("conditions", ())

@@ -14,7 +14,7 @@ from chassis.db.database import Session
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
-from onehall.contracts.responses.item_opening import DepartmentItem, DepartmentItems, State
+from onehall.contracts.responses.item_opening import DepartmentItem, DepartmentItems, Doubt, State
 from services.cases.catalogue import store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -65,9 +65,21 @@ def list_states(session: Session, catalogue: Catalogue, items: Sequence[ServiceI
             "missing": missing,
             "documents": len(documents),
             "has_forms": any(each.get("is_form") for each in documents),
+            "doubts": _list_doubts(catalogue, item),
         }
 
     return [row_of(item) for item in sliced(items)]
+
+
+def _list_doubts(catalogue: Catalogue, item: ServiceItem) -> list[Doubt]:
+    forms = (document["code"] for document in item.description.get("documents", ()) if document.get("is_form"))
+    doubts: dict[Doubt, bool] = {
+        "visit": item.handling == "visit",
+        "counter": item.handling == "counter",
+        "audience": item.is_audience_unknown,
+        "blank": any("blank" not in catalogue.blank_forms.get((item.code, form), ()) for form in forms),
+    }
+    return [doubt for doubt, applies in doubts.items() if applies]
 
 
 def supervised_items(tx: Transaction, q: str = "") -> list[ServiceItem]:
@@ -115,6 +127,8 @@ def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
 def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = (), page: int = 1) -> DepartmentItems:
     rows = _rows_with_drafts(tx, q)
     shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
+    ready = [row for row in rows if row["state"] == "guide"]
+    shown += [row for row in ready if not set(row["doubts"]).isdisjoint(states)]
     # the order does not depend on the state, so that a row stays where it was pressed
     shown.sort(
         key=lambda row: (
@@ -129,6 +143,7 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
     return {
         "items": shown[(page - 1) * PAGE_SIZE : page * PAGE_SIZE],
         "counts": dict(Counter(each for row in rows for each in (row["state"], row.get("draft")) if each)),
+        "doubts": dict(Counter(doubt for row in ready for doubt in row["doubts"])),
         "page": page,
         "pages": pages,
         "bundles": agreements.list_waiting(tx),

@@ -96,7 +96,9 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
 
 def _step_entry(tx: Transaction, case: Case, item: ServiceItem) -> dict[str, Any]:
     step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
-    if item.procedure.step(case.step, case.status).takes_files:
+    if item.procedure.step(case.step, case.status).in_person:
+        step["is_visit"] = True
+    elif item.procedure.step(case.step, case.status).takes_files:
         step["step_with_files"] = case.step
     return _entry(tx, case, WAIT) | step | {"due": due_view(case)}
 

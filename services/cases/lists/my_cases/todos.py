@@ -29,6 +29,8 @@ def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[dict[str, Any]]
             todo = _describe(tx, row, task["kind"], task["due_on"])
             if task["kind"] == STEP:
                 todo["step"] = item.awaited_name(case.step, case.status)
+                if item.procedure.step(case.step, case.status).in_person:
+                    todo["is_visit"] = True
             elif task["kind"] in (CORRECT, SUPPLY):
                 todo["missing"] = missing_names(case, item.description, requests.get(case.number, []))
             todos.append(todo)

@@ -44,6 +44,7 @@ class Step:
     form: dict[str, Any] | None = field(default=None, compare=False)
     takes_files: bool = False
     needs_files: bool = False
+    in_person: bool = False
 
     @property
     def has_record(self) -> bool:
@@ -233,7 +234,7 @@ class Procedure:
     def allows(self, step: Step, status: str, action: str, role: str) -> bool:
         """Return whether the step allows this action, for actions that depend on the step."""
         if action == "finish_step" and self.waits(step):
-            return True
+            return role in states.STAFF or not step.in_person
         if role not in states.STAFF or (role == CLERK and step.role == OFFICER and action not in _BY_CLERKS_ANYWHERE):
             return False
         return (step.actions is None or action in step.actions) and self._is_possible(step, status, action)
@@ -249,8 +250,18 @@ class Procedure:
                 return status == SUBMITTED
             case "refuse":
                 return is_accepted
+            case "suspend" | "approve" if step.in_person:
+                return is_accepted and (action == "suspend" or self._is_last_before_approval(step))
             case _:
                 return not self.waits(step) and self._can_proceed(step, status, action)
+
+    def _is_last_before_approval(self, visit: Step) -> bool:
+        """Clients of releases up to 0.5 know no visit, and approve without it. That must skip no rule of the decision.
+        Pages are refused by `casework.approval_warnings`."""
+        step = self.usual_after(visit)
+        if step is None or step.has_record or step.min_days or step.another_officer or step.department:
+            return False
+        return self.allows(step, ACCEPTED, "approve", OFFICER)
 
     def _can_proceed(self, step: Step, status: str, action: str) -> bool:
         if status == SUBMITTED:
@@ -287,6 +298,7 @@ def _step(step: Mapping[str, Any]) -> Step:
         min_days=step.get("min_days"),
         another_officer=step.get("another_officer", False),
         form=step.get("form"),
+        in_person=step.get("in_person", False),
         takes_files="files" in step,
         needs_files="files" in step and not step["files"].get("optional"),
     )

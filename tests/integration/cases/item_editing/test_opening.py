@@ -8,7 +8,7 @@ import pytest
 
 from chassis.db import change_log
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ItemNotOnline, NotFound, NotPermitted
+from onehall.contracts.errors import COUNTER_ONLY, NO_AGENTS, InvalidInput, ItemNotOnline, NotFound, NotPermitted
 from services.cases.catalogue import store
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.opening import queries, service
@@ -19,8 +19,8 @@ from tests.support.servers.command_line import call_command, run_command
 
 GUIDES = {
     "dog": {"name": "养犬登记"},
-    "tree": {"name": "砍伐树木审批"},
-    "far": {"name": "占用绿地审批", "region": "510104"},
+    "tree": {"name": "砍伐树木审批", "handling": "visit", "agents": False},
+    "far": {"name": "占用绿地审批", "region": "510104", "handling": "counter"},
     "info": {"name": "绿化信息查询", "documents": None},
     "slow": {"name": "古树迁移审批", "statutory_days": None},
 }
@@ -36,7 +36,7 @@ class Department:
         usual |= {"department": self.code, "department_name": "园林局", "promised_days": 3, "statutory_days": 20}
         usual |= {"documents": {"form": {"name": "申请表", "optional": True}}}
         sources = [
-            {key: value for key, value in (usual | own | {"code": self.item(name)}).items() if value}
+            {key: value for key, value in (usual | own | {"code": self.item(name)}).items() if value is not None}
             for name, own in GUIDES.items()
         ]
         plan = publishing.plan_import(database, sources)
@@ -128,6 +128,40 @@ def test_after_closing_cases_go_on_and_drafts_wait(parks):
     assert (found["is_withdrawn"], found["is_outdated"]) == (False, False)
 
 
+def test_doubts_are_counted_before_opening(parks):
+    found = parks.call("list_department_items", "", ["visit"])
+    assert found["doubts"] == {"visit": 1, "counter": 1, "audience": 3, "blank": 3}
+    assert [row["code"] for row in found["items"]] == [parks.item("tree")]
+
+
+def test_a_service_is_only_as_online_as_its_guide(parks):
+    parks.call("set_items_online", True)
+    parks.call("refresh_catalogue")
+    citizen = {"subject": "ann", "roles": (), "department": None}
+    form = parks.call("get_item", parks.item("tree"))["example"]
+
+    def file(name, **route):
+        return parks.call("submit_case", parks.item(name), form, **citizen | {"acr": 3} | route)["number"]
+
+    with pytest.raises(NotPermitted, match=COUNTER_ONLY):
+        file("far")
+    file("far", act="clerk", channel="hall", hall="chengdu-centre")
+    with pytest.raises(NotPermitted, match=NO_AGENTS):
+        file("tree", act="clerk", channel="hall", hall="civic-centre", acr=2)
+
+    number = file("tree")
+    assert parks.call("get_case_file", number)["decisions"] == ["accept_and_refuse"]
+    with pytest.raises(InvalidInput, match="visitRecorded"):
+        parks.call("act_on_case", number, "accept_and_approve", None, None, {"confirmed": []})
+    assert parks.call("act_on_case", number, "accept")["awaits_applicant"]
+    assert "finish_step" not in parks.call("get_case_file", number, **citizen)["actions"]
+    assert "approve" not in parks.call("get_case_file", number)["actions"]
+    parks.call("act_on_case", number, "finish_step", None, None, None, "*")
+    assert parks.call("act_on_case", number, "approve", None, None, {"confirmed": []})["decision"] == "approved"
+    # a released client sends no `confirmed`
+    assert parks.call("act_on_case", file("tree"), "accept_and_approve")["decision"] == "approved"
+
+
 def test_the_command_opens_only_where_an_officer_works(parks, identity_database, tmp_path):
     environment = {
         "ONEHALL_ENVIRONMENT": "local",
@@ -153,9 +187,13 @@ def test_the_command_opens_only_where_an_officer_works(parks, identity_database,
     assert "either" in refused("open")
 
     whole = ("--department", parks.code)
+    _, printed, doubts = call_command(environment, "catalogue", "open", *whole, "--dry-run", "--new-since=2020-01-01")
+    assert printed.startswith("2 would be opened")
+    assert "1 need a visit" in doubts
     assert run_command(environment, "catalogue", "open", *whole) == "2 opened, 0 open already, 3 left out\n"
     assert parks.online() == {"dog", "tree"}
     assert run_command(environment, "catalogue", "close", *whole) == "2 closed, 3 closed already, 0 left out\n"
+    assert "nothing was opened" in refused("open", *whole, "--new-since=2020-01-01")
     source = tmp_path / f"{parks.item('own')}.yaml"
     source.write_text(
         f"{{code: {source.stem}, name: 认养绿地, department: {parks.code}, region: 511602, promised_days: 1,"

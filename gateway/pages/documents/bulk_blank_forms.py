@@ -1,0 +1,109 @@
+"""Takes the blanks and samples of many services at once, from a folder or a ZIP.
+
+It replaces no file. So a name that matches by accident destroys nothing, and a repeated upload goes on where it ended.
+"""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from gateway.files import zip_extraction
+from gateway.files.errors import FileRefused
+from gateway.files.images.strip_metadata import strip_metadata
+from gateway.files.multipart import FileForm
+from gateway.files.published_uploads import receive_published
+from gateway.files.upload_names import name_of
+from gateway.pages.documents.blank_form_matching import FormIndex, Match
+from gateway.problems import describe_error
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.responses.item_opening import ServiceForm
+
+router = APIRouter(prefix="/department/blank-forms")
+
+MAX_SECONDS: Final = 40
+"""Proxies usually wait for a minute."""
+_SYSTEM_FILE: Final = re.compile(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX/|Thumbs\.db$|desktop\.ini$)")
+
+
+@dataclass(frozen=True, slots=True)
+class _File:
+    path: str
+    content: bytes
+
+    async def pieces(self) -> AsyncIterator[bytes]:
+        yield self.content
+
+
+@router.get("")
+async def show_missing_blanks(page: ThisPage) -> Response:
+    return _render(page, await page.call_as_oneself(cases.get_service_forms), [])
+
+
+@router.post("")
+async def upload_blanks(page: ThisPage) -> Response:
+    forms = await page.call_as_oneself(cases.get_service_forms)
+    posted = FileForm(page.request)
+    try:
+        files = await _receive(posted)
+    except FileRefused:
+        await posted.read_rest()
+        return _render(page, forms, [], page.translate("bulk-blanks.unreadable"))
+    page.require_same_opener(posted.fields)
+    if not files:
+        return _render(page, forms, [], page.translate("document.nothing-chosen"))
+    index = FormIndex(forms)
+    deadline = time.monotonic() + MAX_SECONDS
+    # a file for one service wins over one of the same name for all
+    matches = sorted(((file, index.match(file.path)) for file in files), key=lambda pair: len(pair[1].forms))
+    return _render(page, forms, [(file.path, await _attach(page, file, match, deadline)) for file, match in matches])
+
+
+async def _receive(posted: FileForm) -> list[_File]:
+    files: list[_File] = []
+    while await posted.next_file():
+        content = await posted.read_file(zip_extraction.MAX_BYTES)
+        if posted.file_name.lower().endswith(".zip"):
+            files += [_File(*entry) for entry in await zip_extraction.extract(content)]
+        elif posted.file_name:
+            files.append(_File(posted.file_name, content))
+        if len(files) > zip_extraction.MAX_FILES or sum(len(file.content) for file in files) > zip_extraction.MAX_BYTES:
+            raise FileRefused("too-large")
+    return [file for file in files if not _SYSTEM_FILE.search(file.path)]
+
+
+async def _attach(page: Page, file: _File, match: Match, deadline: float) -> str:
+    """Attach a file to the forms that lack it, and return the outcome in words."""
+    translate = page.translate
+    if match.is_ambiguous:
+        return translate("bulk-blanks.ambiguous")
+    lacking = [form for form in match.forms if match.kind not in form["kinds"]]
+    if not lacking:
+        return translate("bulk-blanks.kept" if match.forms else "bulk-blanks.unmatched")
+    for form in lacking:
+        if time.monotonic() > deadline:
+            return translate("bulk-blanks.left")
+        slot = (form["item"], form["document"], match.kind)
+        try:
+            begun = await page.call_as_oneself(cases.begin_blank_form, *slot, name_of(file.path, match.kind))
+            stored = await receive_published(page.request.app.state.files, file, dict(begun), strip_metadata)
+        except InvalidInput as error:
+            return describe_error(error.faults[0], translate)
+        await page.call_as_oneself(cases.attach_blank_form, *slot, begun["id"], stored)
+        form["kinds"].append(match.kind)
+    names = translate("list.separator").join(dict.fromkeys(form["item_name"] for form in lacking))
+    return translate("bulk-blanks.attached", kind=translate(f"blank-forms.{match.kind}"), names=names)
+
+
+def _render(page: Page, forms: list[ServiceForm], outcomes: list[tuple[str, str]], fault: str = "") -> Response:
+    missing = [form for form in forms if "blank" not in form["kinds"]]
+    status = 422 if fault else 200
+    return page.render("documents/bulk_blank_forms.html", status, missing=missing, outcomes=outcomes, fault=fault)
