@@ -5,6 +5,7 @@ OpenCC is used because it knows phrases. A table of single characters is often w
 
 from __future__ import annotations
 
+import re
 from functools import cache
 
 from opencc import OpenCC
@@ -13,11 +14,18 @@ from chassis.util import pinyin_readings
 
 _SHAPES = str.maketrans("户説閲羣税脱衞", "戶說閱群稅脫衛")
 """Characters for which our pages use a more common shape than OpenCC's Hong Kong table."""
+_PLACES = {
+    "儀徵": "儀征", "鬱南": "郁南", "湖裏區": "湖里區", "新幹縣": "新干縣", "嶽西縣": "岳西縣", "嶽池": "岳池",
+    "嶽塘": "岳塘", "嶽普湖": "岳普湖", "鐘山縣": "鍾山縣", "鐘山區": "鍾山區",
+}  # fmt: skip
+# OpenCC takes an unknown 签 for a label or a lot (籤), but offices nearly always mean a signature
+_WRONG = re.compile("|".join(["(?<![標抽中書牙竹棉頁便封求])籤", *_PLACES]))
 
 
 def to_traditional(text: str) -> str:
     """Convert to traditional characters with Hong Kong's vocabulary, as in our `zh-Hant` texts."""
-    return str(_converter("s2hk").convert(text)).translate(_SHAPES)
+    converted = str(_converter("s2hk").convert(text)).translate(_SHAPES)
+    return _WRONG.sub(lambda found: _PLACES.get(found[0], "簽"), converted)
 
 
 def to_simplified(text: str) -> str:
