@@ -9,10 +9,8 @@ from collections.abc import Callable
 from typing import Any, Final
 from urllib.parse import urlsplit
 
-from stdnum.cn import uscc
-
 from chassis.domain import opening_hours, places_file
-from onehall.contracts import typed
+from onehall.contracts import credit_codes, typed
 from onehall.contracts.city import Text
 
 Cleaner = Callable[[Any], Any]
@@ -114,8 +112,8 @@ def url(value: Any, schemes: tuple[str, ...] = ("https",)) -> str:
 
 
 def credit_code(value: Any) -> str:
-    code = typed.digits(line(value, typed.LONGEST)).upper()
-    if not uscc.is_valid(code):
+    code = credit_codes.credit_code(typed.digits(line(value, typed.LONGEST)))
+    if code is None:
         raise InvalidField("credit-code")
     return code
 

@@ -6,10 +6,17 @@ from datetime import date
 import pytest
 
 from chassis.domain import directory_errors, service_referrals
+from onehall.contracts import credit_codes
 from onehall.contracts.city import MAX_ENTRIES, empty_directory
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.fuzzy_lookup import Spellings
-from services.cases.city import directory, directory_diff, directory_validation, site_settings_validation
+from services.cases.city import (
+    directory,
+    directory_diff,
+    directory_validation,
+    field_validation,
+    site_settings_validation,
+)
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of
 
@@ -204,3 +211,11 @@ def test_all_faults_of_the_site_settings_come_at_once():
     assert faults.keys() == {f"/{name}" for name in site if name != "links"} | {"/links/0/url", "/links/1/name"}
     assert all(each["rule"] in directory_errors.MESSAGES for each in faults.values())
     assert site_settings_validation.cleaned({"colour": faults["/colour"]["value"]["nearest"]})
+
+
+@pytest.mark.parametrize("authority", "19NYA")
+def test_the_directory_and_forms_accept_the_same_credit_codes(authority):
+    (code,) = filter(
+        credit_codes.credit_code, (f"{authority}1330502MA28C4X5K{last}" for last in "0123456789ABCDEFGHJKLMNPQRTUWXY")
+    )
+    assert field_validation.credit_code(code) == code
