@@ -17,7 +17,14 @@ UNWRITABLE: Final = re.compile("[\x00-\x1f\x7f\u202a-\u202e\u2066-\u206f\ufffd\u
 _ENTITY: Final = re.compile(r"&(?:amp;){0,3}(#?\w{1,10};)")
 _CODE_BLOCK: Final = re.compile(r"<(script|style)\b.*?(?:</\1>|$)|<!--.*?(?:-->|$)", re.IGNORECASE | re.DOTALL)
 _BREAK: Final = re.compile(r"<(?:br|/p|/div|/li|/tr)\s*/?>", re.IGNORECASE)
-_TAG: Final = re.compile(r"</?[a-z][a-z0-9:]*(?:\s[^<>]*)?/?>", re.IGNORECASE)
+_ELEMENT: Final = (
+    "a|abbr|article|b|big|blockquote|body|br|button|caption|center|code|col|colgroup|dd|del|div|dl|dt|em|embed|figure|font"
+    "|form|h[1-6]|head|hr|html|i|iframe|img|input|ins|label|li|link|mark|meta|nobr|object|ol|p|pre|s|section|small|span"
+    "|strike|strong|sub|sup|svg|table|tbody|td|tfoot|th|thead|title|tr|u|ul|video|wbr|xml|[a-z][a-z0-9]*:[a-z]+"
+)
+"""The last pattern is for the elements of Word, such as `o:p`."""
+# <GB 50016> is no element, and in 0.1<P ≤1.6且DN>50 no attribute follows
+_TAG: Final = re.compile(rf"</?(?:{_ELEMENT})(?:\s+[a-z_][a-z0-9_:-]+(?:[\s=][^<>]*)?|\s+)?/?>", re.IGNORECASE)
 _NONE: Final = re.compile(
     r"[^\w√×]*(?:|暂?无|没有|空|暂缺|不详|未知|待定|不涉及|不适用|null|none|nan|n/?a|\\n|默认情形|通用(?:情形|材料)|不分情形"
     r"|#(?:div/0|ref|value|name|num)"

@@ -20,6 +20,7 @@ from services.cases.catalogue.data_import import sheet_reader as list_tables
 from services.cases.catalogue.data_import.columns import ColumnMapping
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList
+from services.cases.catalogue.data_import.text_cleanup import plain_text
 from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, imported, rows, saved
 
@@ -565,3 +566,15 @@ def test_a_fee_may_have_thousands_separators(fee, read):
 @pytest.mark.parametrize(("name", "code"), [("钱塘区", "330114"), ("杭州市下城区", "330103"), ("神农架林区", "429021")])
 def test_a_list_may_name_new_and_obsolete_districts(name, code):
     assert imported(as_csv([rows(1)[0] | {"region": name}]))[0]["region"] == code
+
+
+@pytest.mark.parametrize(
+    "text", ["符合<GB 50016-2014>的要求", "压力0.1MPa<P ≤1.6MPa且DN>50", "a<b 且 c>d", "见<ISO9001>"]
+)
+def test_only_html_tags_are_removed(text):
+    assert (
+        plain_text(
+            f"<P class=a style='b: c'><font face=\"宋体\">{text}<o:p></o:p></font><td nowrap><img src=/a/b /></P>"
+        )
+        == text
+    )
