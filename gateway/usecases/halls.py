@@ -69,4 +69,6 @@ def map_url_of(hall: Hall) -> str | None:
     address = hall["address"]["zh-Hans"]
     region = (city.current().region_name(hall["region"]) or {}).get("zh-Hans", "")
     # every town has a 人民路1号
-    return f"{MAP_SEARCH}?{urlencode({'keyword': address if region[-3:] in address else region + address})}"
+    keyword = address if region[-3:] in address else region + address
+    # `callnative` opens the map's app on a phone that has it
+    return f"{MAP_SEARCH}?{urlencode({'callnative': 1, 'keyword': keyword})}"

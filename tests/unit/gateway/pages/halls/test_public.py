@@ -97,7 +97,11 @@ def test_page_says_that_a_year_is_not_announced(site: Site) -> None:
 
 def test_page_links_to_map_phones_and_services_except_at_a_kiosk(site: Site) -> None:
     html = site.html("/app/halls/east")
-    for link in ("https://uri.amap.com/search?keyword=%E5%9B%9B", "tel:0826-5550100", "tel:0826-5550110"):
+    for link in (
+        "https://uri.amap.com/search?callnative=1&amp;keyword=%E5%9B%9B",
+        "tel:0826-5550100",
+        "tel:0826-5550110",
+    ):
         assert f'href="{link}' in html
     assert 'href="/app/?department=civil-affairs"' in html
     at_kiosk = site.html("/kiosk/halls/east")
