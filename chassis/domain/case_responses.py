@@ -14,6 +14,7 @@ from typing import Any, NotRequired, TypedDict
 from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
+from onehall.contracts.responses.licences import CaseLicence
 from onehall.contracts.responses.tasks import CompanyTasks, Task
 
 
@@ -323,6 +324,7 @@ class CaseFile(StaffFields):
     again: NotRequired[list[dict[str, Any]]]
     unseen: NotRequired[list[str]]
     result_file: NotRequired[AttachmentView]
+    licence: NotRequired[CaseLicence]
     granted_before: NotRequired[dict[str, Any]]
 
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from chassis.runtime.rpc import rpc
+from onehall.contracts.authorization import may_file
 from onehall.contracts.responses.launch_readiness import CatalogueReadiness
 from services.cases.catalogue import district_selection, home_page, launch_readiness, listing, withdrawal
 from services.cases.catalogue.blank_forms import with_blank_forms
@@ -21,6 +22,7 @@ from services.cases.core.base import CasesBase
 from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
+from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.filing.drafts import quick_filing, start_page
@@ -135,5 +137,7 @@ class CatalogueEntrypoints(CasesBase):
         described = self.get_item(item)
         with self.transaction() as tx:
             start = {"item": described} | start_page.get_start(tx, item, account, answers or {})
+            if may_file(tx.actor, item):
+                start["item"] = licence_choices.offer(tx, described, tx.actor.subject)
             start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})

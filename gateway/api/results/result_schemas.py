@@ -69,6 +69,17 @@ class Certificate(_Result):
     reason: str | None = Field(default=None, description="the reason for the decision")
 
 
+class LicenceChoice(BaseModel):
+    number: str
+    label: LanguageText = Field(description="what tells it from the others")
+    issued_on: date
+    valid_until: date | None
+
+
+class LicenceChoices(BaseModel):
+    items: list[LicenceChoice]
+
+
 class ToFetch(BaseModel):
     """A result on paper that waits for its holder to collect it."""
 

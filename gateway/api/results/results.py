@@ -14,7 +14,7 @@ from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_fo
 from gateway.api.cases.cases import IfMatch, Purpose
 from gateway.api.documents.document_schemas import File
 from gateway.api.documents.documents import FORM_OF_CASE
-from gateway.api.results.result_schemas import CertificateList, ResultDetails, Revocation, Verification
+from gateway.api.results.result_schemas import CertificateList, LicenceChoices, ResultDetails, Revocation, Verification
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
 from gateway.certificates.download import download, download_sealed, unprinted_in
@@ -147,6 +147,13 @@ async def list_certificates(
 ) -> Response:
     """List the caller's certificates, the newest first."""
     return JSONResponse(await services.by(actor).call(cases.list_certificates, cursor, limit), headers=NO_STORE)
+
+
+@router.get("/items/{code:code}/licences", response_model=LicenceChoices)
+async def get_licence_choices(services: Services, actor: CasesActor, code: str) -> Response:
+    """List the caller's licences that this item can replace, renew or end: at most 200, the newest first. Answer the
+    form's question `held_licence` with the `number` of one, or with `paper`."""
+    return JSONResponse(await services.by(actor).call(cases.get_licence_choices, code), headers=NO_STORE)
 
 
 @router.get("/verify/{code}", response_model=Verification)

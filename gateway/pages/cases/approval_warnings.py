@@ -12,6 +12,7 @@ from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, rende
 from gateway.web.page import Page, text_in
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
+    HOLDS_LICENCE,
     NEED_REASON,
     NEGATIVE,
     NOT_RECORDED,
@@ -33,6 +34,7 @@ _TEXTS: Final = {
     OTHER_PERSON: "filed-by.confirm-other-person",
     UNKNOWN_VALUE: "approval-warning.unknown-value",
     UNKNOWN_LIMIT: "approval-warning.unknown-limit",
+    HOLDS_LICENCE: "licence.stays-valid",
     NEGATIVE: "approval-warning.negative",
     DEREGISTERED: "approval-warning.deregistered",
     STATED_COMPANY: "approval-warning.stated-company",

@@ -92,6 +92,8 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     lost = _lost_basis(file)
     unanswered = _unanswered(file, correction, page)
     hidden = step_records.blocked_actions(file) or (approval_fields.APPROVALS if photo or lost or unanswered else ())
+    if "licence" in file and file["licence"]["obstacle"]:
+        hidden = (*hidden, *approval_fields.APPROVALS)
     may_approve = not hidden and ("approve" in actions or "accept_and_approve" in decisions)
     begins_with = _first_button(file, hidden)
     is_at_work = bool(file["assigned"] or file.get("opinions"))

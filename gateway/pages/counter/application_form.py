@@ -59,7 +59,7 @@ from onehall.contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from onehall.contracts.questions import Form, conditional_documents
+from onehall.contracts.questions import Form, conditional_documents, held_licence
 
 log = logging.getLogger(__name__)
 router = APIRouter()
@@ -77,6 +77,10 @@ EVERY_DOCUMENT: Final = "_every_paper"
 SEEN_REPEATS: Final = "_repeat"
 """The name of the hidden fields with the numbers of cases of which the page has warned the clerk, because they have the
 same answers."""
+
+
+class FilledFromLicence(DraftChanged):
+    """The chosen licence has filled in answers that the clerk has not seen. With scripts, they appear at once."""
 
 
 @router.post("/items/{code:code}/form")
@@ -189,7 +193,8 @@ async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChange
     if isinstance(error, AnsweredTwice):
         form = opened.form_with([], error.typed).with_conflicts(error.conflicts)
         return _page(page, opened, form, ticks, status=409)
-    message = page.translate("counter.changed-meanwhile")
+    is_from_licence = isinstance(error, FilledFromLicence)
+    message = page.translate("licence.filled-in" if is_from_licence else "counter.changed-meanwhile")
     return _page(page, opened, opened.form.without_gaps(), ticks, status=409, message=message)
 
 
@@ -277,7 +282,9 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
     revision, conflicts = int(saved["revision"]), saved["conflicts"]
     if conflicts:
         raise AnsweredTwice(draft, revision, {each["field"]: each["refused"] for each in conflicts}, conflicts)
-    if any(value != changes.get(name) for name, value in saved["changed"].items()):
+    if unseen := [name for name, value in saved["changed"].items() if value != changes.get(name)]:
+        if held_licence.QUESTION in saved["changed"] and held_licence.QUESTION not in unseen:
+            raise FilledFromLicence(draft, revision)
         raise DraftChanged(draft, revision)
     return revision
 
@@ -346,6 +353,8 @@ def _page(
     """Respond with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
     cases with the same answers."""
     item, found, translate = opened.item, opened.found["documents"], page.translate
+    if held_licence.is_in(item):
+        form = form.with_choices_of(opened.form, held_licence.QUESTION)
     documents = described(item, found, page, errors=at)
     lacking = [each for each in documents if not each["is_handed_in"]]
     visible = [field for section in form.sections for field in section.fields if field.is_asked]

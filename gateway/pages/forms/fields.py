@@ -14,7 +14,7 @@ from gateway.i18n import Catalogue
 from gateway.masking import is_identifier
 from gateway.pages.forms import field_names
 from gateway.pages.forms.formulas import Formula
-from onehall.contracts.questions import Kind, decimals, kind_of
+from onehall.contracts.questions import Kind, decimals, held_licence, kind_of
 from onehall.contracts.questions.question import DECIMALS, ONE_LINE
 from onehall.contracts.typed_forms import as_meant
 
@@ -201,6 +201,9 @@ def build_field(
     needed_if: Mapping[str, list[str]] = MappingProxyType({}),
 ) -> Field:
     schema = item["form"]["properties"][name]
+    if name == held_licence.QUESTION and held_licence.PAPER in schema.get("x-labels", {}) and "enum" not in schema:
+        # this is the public item, which does not know the applicant's licences
+        schema = schema | {"enum": [*filter(None, [held_licence.find_number({name: value})]), held_licence.PAPER]}
     kind = kind_of(schema)
     choices = _choices(schema, translate, value)
     return Field(

@@ -243,6 +243,15 @@ class FilledForm:
 
         return self._with_each(with_warning)
 
+    def with_choices_of(self, other: FilledForm, name: str) -> FilledForm:
+        """Return the form with the choices that a question has in another one."""
+        found = next((field for field in other._fields() if field.name == name), None)
+        if found is None:
+            return self
+        return self._with_each(
+            lambda field: replace(field, choices=found.choices, control=found.control) if field.name == name else field
+        )
+
     def with_requested(self, names: Collection[str]) -> FilledForm:
         return self._with_each(lambda field: replace(field, is_requested=True) if field.name in names else field)
 

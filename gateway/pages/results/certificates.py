@@ -4,6 +4,7 @@ expire."""
 from __future__ import annotations
 
 import zlib
+from collections.abc import Awaitable
 from contextlib import suppress
 from functools import partial
 from typing import Annotated
@@ -16,9 +17,10 @@ from chassis.util import clock
 from gateway.certificates.template_context import granted_in_words, stated_in_words
 from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
+from onehall.contracts.responses.licences import LicenceDraft
 
 router = APIRouter(prefix="/certificates")
 
@@ -85,7 +87,7 @@ async def show_amendments(page: ThisPage, number: str) -> Response:
     found = await page.rpc.by(page.holder).call(cases.get_certificate, number)
     text = page.translate("certificates.changed-begins")
     message_url = f"/messages/new?{urlencode({'case': found['case'], 'text': text})}"
-    if not found["amendments"]:
+    if not (found["amendments"] or found.get("services")):
         return RedirectResponse(message_url, 303)
     return page.render("results/amendments.html", headers=_NO_STORE, certificate=found, message_url=message_url)
 
@@ -96,12 +98,26 @@ async def renew(page: ThisPage, number: str) -> Response:
     leads to the same draft."""
     await page.form()
     account = await page.rpc.by(page.holder).call(identity.get_known_facts)
+    call = page.rpc.by(page.holder).call(cases.renew_certificate, number, account)
+    return await _open_draft(page, number, call, "certificates.not-now", "certificates.not-online")
+
+
+@router.post("/{number:code}/apply")
+async def apply(page: ThisPage, number: str) -> Response:
+    """Begin to change, renew or cancel this certificate with a service of its family."""
+    item, _, situation = text_in(await page.form(), "service")[:200].partition(" ")
+    account = await page.rpc.by(page.holder).call(identity.get_known_facts)
+    call = page.rpc.by(page.holder).call(cases.begin_for_licence, number, item, account, situation or None)
+    return await _open_draft(page, number, call, "licence.not-now", "licence.not-now")
+
+
+async def _open_draft(page: Page, number: str, call: Awaitable[LicenceDraft], refusal: str, closed: str) -> Response:
     try:
-        begun = await page.rpc.by(page.holder).call(cases.renew_certificate, number, account)
+        begun = await call
     except ActionNotAllowed:
-        return await _show(page, number, 409, page.translate("certificates.not-now"))
+        return await _show(page, number, 409, page.translate(refusal))
     except ItemNotOnline:
-        return await _show(page, number, 409, page.translate("certificates.not-online"))
+        return await _show(page, number, 409, page.translate(closed))
     except TooManyDrafts:
         return await _show(page, number, 409, page.translate("draft.too-many"))
     for file in begun["files"]:
@@ -112,6 +128,7 @@ async def renew(page: ThisPage, number: str) -> Response:
     return RedirectResponse(f"{page.channel.base}/{leads_to}", 303)
 
 
+@router.get("/{number:code}/apply")
 @router.get("/{number:code}/renew")
 async def return_to_certificate(page: ThisPage, number: str) -> Response:
     """Redirect to the certificate. This URL is only meant for POST requests. Browsers also open it with GET if somebody

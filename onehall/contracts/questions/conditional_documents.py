@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any, Final
 
+from onehall.contracts.questions import held_licence
 from onehall.contracts.questions.form import ApplicableDocument, Document, Form
 
 QUESTION: Final = "situation"
@@ -15,6 +16,8 @@ TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "You
 
 
 def has_conditions(item: Mapping[str, Any]) -> bool:
+    if held_licence.is_in(item):
+        return True
     return any(not each.keys().isdisjoint(("only_if", "only_within", "for_each")) for each in item.get("documents", ()))
 
 

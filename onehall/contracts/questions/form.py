@@ -11,7 +11,7 @@ from decimal import Decimal
 from itertools import count
 from typing import Any, Final, Literal, get_args
 
-from onehall.contracts.questions import arithmetic, decimals, unit_conversion
+from onehall.contracts.questions import arithmetic, decimals, held_licence, unit_conversion
 from onehall.contracts.questions.arithmetic import Gap, Value
 from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import Question, questions_of
@@ -182,12 +182,16 @@ class Form:
     documents: tuple[Document, ...] = ()
     application: FiledApplication | None = None
     """If these questions are what an office grants, the application that they may compute with."""
+    licence_type: str | None = None
+    """The type of the electronic licence that the applicant chooses. Only one on paper has to be handed in."""
 
     @classmethod
     def of(cls, item: Mapping[str, Any]) -> Form:
         """Return the form of an item's description. It may lack any of `form`, `layout` and `documents`."""
         order = (name for section in item.get("layout") or () for name in section["fields"])
-        return cls(questions_of(item.get("form") or {}, order), tuple(map(Document.of, item.get("documents") or ())))
+        documents = tuple(map(Document.of, item.get("documents") or ()))
+        licence_type = item["result"]["code"] if held_licence.is_in(item) and item["result"]["electronic"] else None
+        return cls(questions_of(item.get("form") or {}, order), documents, licence_type=licence_type)
 
     @property
     def groups(self) -> list[Question]:
@@ -225,8 +229,14 @@ class Form:
             for document in self.documents
             if not document.for_each or form.get(document.for_each)
             for scope in (form.rows(document.for_each) if document.for_each else [form])
-            if scope.may_meet(document.asked_if)
+            if scope.may_meet(document.asked_if) and not self._is_chosen_instead(document, form)
         ]
+
+    def _is_chosen_instead(self, document: Document, form: Scope) -> bool:
+        if self.licence_type not in document.proofs or document.for_each or document.holder not in (None, "applicant"):
+            return False
+        is_asked = self.questions[held_licence.QUESTION].asked_if.is_met(form)
+        return is_asked and form.get(held_licence.QUESTION) != held_licence.PAPER
 
 
 @dataclass(frozen=True, slots=True)

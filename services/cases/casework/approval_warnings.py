@@ -31,6 +31,7 @@ from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
+from services.cases.documents.licences import approval as licences
 from services.cases.documents.prefilling.store import load_differing
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
 from services.cases.rules.workflow.action_context import Details
@@ -38,7 +39,12 @@ from services.cases.rules.workflow.case import Case, Change
 
 
 def require_confirmed(
-    tx: Transaction, item: ServiceItem, change: Change, granted: Mapping[str, Any], sent: Details
+    tx: Transaction,
+    item: ServiceItem,
+    change: Change,
+    granted: Mapping[str, Any],
+    sent: Details,
+    approval: licences.Approval,
 ) -> Change:
     """Return the approval with the confirmations that its history keeps. Raise `InvalidInput` with each warning that
     is not `confirmed`. API clients that send no list approve without any."""
@@ -54,6 +60,7 @@ def require_confirmed(
     negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(tx, change.case, item)]
+    warnings += licences.list_warnings(tx, approval, item, change.case)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats

@@ -36,6 +36,8 @@ from services.cases.documents.declarations import commands as declaration_comman
 from services.cases.documents.declarations import verification
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
+from services.cases.documents.licences import choices as licence_choices
+from services.cases.documents.licences.approval import Approval, require_approval
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.requirements import correction_effects, outstanding_requests
 from services.cases.documents.results import issuance
@@ -109,7 +111,8 @@ def act_on_case(
         if action == REOPEN:
             require_second_officer(tx, case, REOPEN, is_mistake=True)
             change = issuance.reopen(tx, item, change)
-        granted = require_granted(tx, case, item, parsed) if action == "approve" else {}
+        approval = require_approval(tx, item, case) if action == "approve" else Approval(item)
+        granted = require_granted(tx, case, approval.item, parsed) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
         named = outstanding_requests.load_requestable(tx.session, case)
         allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
@@ -117,7 +120,7 @@ def act_on_case(
     if action == "request_correction":
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
     if action == "approve":
-        change = require_confirmed(tx, item, change, granted, parsed)
+        change = require_confirmed(tx, item, change, granted, parsed, approval)
     if action in ("accept", "accept_provisionally"):
         outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:
@@ -127,7 +130,7 @@ def act_on_case(
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
-    _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
+    _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer, approval))
     return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
 
 
@@ -223,6 +226,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
         validation.require_row_ids(form, store.load_form(tx.session, case.number), item.validator)
     form = validation.as_filed(form, item.validator)
     validation.require_valid(form, item.validator)
+    licence_choices.require_choice(tx, item, case, form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)

@@ -58,6 +58,7 @@ from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import Declaration
 from services.cases.documents.evidence.queries import evidence_of
 from services.cases.documents.evidence.views import fetched_in
+from services.cases.documents.licences.case_view import add_licence
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.requirements.views import documents_view, resolve_for_case, uploads_by_rule
 from services.cases.documents.results import photos
@@ -251,6 +252,7 @@ def file_of(
         file["unseen"] = documents["missing"] + documents["may_follow"]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
         file["granted_before"] = result_queries.granted_before(tx, number, item)
+    add_licence(tx, file, item, case, form)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)
     if item.handling == "visit":

@@ -192,7 +192,8 @@ _FILED_SINCE = text(
     " AND submitted_at >= :since AND status <> 'withdrawn')"
 )
 _HAS_OPEN = text(
-    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND item = :item AND status = ANY (:open))"
+    "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND status = ANY (:open)"
+    " AND coalesce(form ->> 'held_licence' = :licence, item = :item))"
 )
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _IMMUTABLE = (
@@ -341,9 +342,10 @@ def has_filed_since(session: Session, applicant: str, item: str, since: datetime
     return bool(found.scalar_one())
 
 
-def has_open(session: Session, applicant: str, item: str) -> bool:
-    """Return whether the person has an open application for the item."""
-    return bool(session.execute(_HAS_OPEN, {"applicant": applicant, "item": item, "open": list(OPEN)}).scalar_one())
+def has_open(session: Session, applicant: str, item: str, licence: str) -> bool:
+    """Return whether the person has an open application about this licence, or one for the item that names none."""
+    values = {"applicant": applicant, "item": item, "licence": licence, "open": list(OPEN)}
+    return bool(session.execute(_HAS_OPEN, values).scalar_one())
 
 
 def load_unused_consents(session: Session, number: str) -> dict[str, str]:

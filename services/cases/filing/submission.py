@@ -20,6 +20,7 @@ from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.unusable_consents import find_unused
+from services.cases.documents.licences.choices import require_choice
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import from_registries
@@ -60,6 +61,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
         before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
         return _filed_before(tx, before)
     case, draft = filed
+    require_choice(tx, item, case, form)
     record_filer(tx, case.number, item, form)
     resolved = conditional_documents.resolve(item.description, form)
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing

@@ -50,6 +50,8 @@ known:
   - 平台已经掌握申请人的这项信息，不应再让申请人填写。请选择自动填入；如果问的是别人，请选择别人的信息
   - The platform knows this about the applicant. Have it filled in, or say that it is about somebody else
 shown-by: [用来核对这个答案的材料已经删除。请重新选择，或者撤销删除, "The document that proves this answer was deleted. Choose another, or undo that"]
+effect-situation: [办理结果用到的一种情形已经删除，请重新选择办理结果的作用, "A situation that the result names was deleted. Choose again what the result does"]
+effect-question: [表单中缺少选择证照的问题，请重新选择办理结果的作用, "The form lacks the choice of a certificate. Choose again what the result does"]
 result-photo: [证照上的照片要来自一份只收图片的材料，请重新选择, The photo must come from a document that accepts only pictures. Choose again]
 follow-closed: [本事项没有开通容缺受理，请取消“可以后补”, "This service has no provisional acceptance, so do not let the document follow"]
 declared-closed: [本事项没有开通告知承诺，请取消以承诺代替, "This service takes no declarations, so do not let one replace the document"]

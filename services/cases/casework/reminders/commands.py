@@ -26,9 +26,10 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.licences import family
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import store as results
-from services.cases.documents.results.domain import VALID, renewable_from
+from services.cases.documents.results.domain import VALID, Result, renewable_from
 from services.cases.documents.results.issuance import IN_THE_MORNING, RENEWAL
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
@@ -156,11 +157,16 @@ def remind_of_renewal(tx: Transaction, due: Due) -> None:
     if first is not None and today < first:
         # the certificate is valid for longer than when this was planned
         _schedule_at(tx, RENEWAL, due.key, first)
-    elif tx.catalogue.is_closed(case.item) or cases.has_open(tx.session, case.applicant, case.item):
+    elif not family.can_be_renewed(tx.catalogue, result) or _has_applied(tx, result):
         # the item may be published again, and a new application may end without a certificate
         _schedule_at(tx, RENEWAL, due.key, today + _RECHECK_AFTER)
     else:
         _notify(tx, CertificateEnding, case, result.valid_until)
+
+
+def _has_applied(tx: Transaction, result: Result) -> bool:
+    item = family.find_renewal_item(tx.catalogue, result) or result.item
+    return cases.has_open(tx.session, result.holder, item, result.document_number)
 
 
 def _is_waiting(case: Case) -> bool:

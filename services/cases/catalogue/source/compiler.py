@@ -16,6 +16,7 @@ from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.handling_compiler import compile_handling
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
+from services.cases.catalogue.source.licence_question import add_licence_question
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
 from services.cases.catalogue.source.question_compiler import (
     company_questions,
@@ -104,7 +105,7 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
         _expand_documents(item, links)
     if online:
         item = {"channels": defaults()["item"]["channels"]} | item | ({} if "form" in own else compile_form(own))
-        item = with_proposal(item, own) if "parts" in own else item
+        item = with_proposal(item, own) if "parts" in own else add_licence_question(item)
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
     )

@@ -12,6 +12,14 @@ texts:
   situation: {zh-Hans: 您要办哪一种, en: What you apply for}
   free: {zh-Hans: 不收费, en: No fee}
   decision: {zh-Hans: 准予办理决定书, zh-Hant: 准予辦理決定書, en: Decision of approval}
+held_licence:
+  section: {zh-Hans: 现有证照, zh-Hant: 現有證照, en: Your certificate}
+  title: {zh-Hans: 本次办理的证照, zh-Hant: 本次辦理的證照, en: Certificate that this application is about}
+  paper: {zh-Hans: 纸质证照（这里没有列出）, zh-Hant: 紙本證照（這裏沒有列出）, en: "Mine is on paper, and is not listed here"}
+  hand_back:
+    zh-Hans: 如有纸质证照，批准后请交回原件
+    zh-Hant: 如有紙本證照，批准後請交回原件
+    en: If you have it on paper, you hand that back after the approval.
 steps:
   apply: {zh-Hans: 申请, en: Application}
   accept: {zh-Hans: 核对材料, en: Checking the documents}

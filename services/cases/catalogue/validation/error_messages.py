@@ -104,6 +104,12 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "{field} 由平台編號，只能是沒有選項的文字欄位",
         "{field} is numbered by the platform, so it must be a text without choices",
     ),
+    "effect-situation": ("事项没有情形 {word}", "事項沒有情形 {word}", "the item has no situation {word}"),
+    "effect-question": (
+        "变更、延续或注销证照的事项，表单中要有文本问题 {field}",
+        "變更、延續或註銷證照的事項，表單中要有文字問題 {field}",
+        "an item that replaces, renews or ends a document needs the text question {field}",
+    ),
     "result-photo": (
         "事项没有只收图片（jpeg、png）的材料 {document}",
         "事項沒有只收圖片（jpeg、png）的材料 {document}",

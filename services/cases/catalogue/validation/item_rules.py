@@ -13,10 +13,11 @@ from jsonschema import Draft202012Validator, SchemaError
 from chassis.util import yaml_files
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.files import DEFAULT_TYPES, PICTURES
-from onehall.contracts.questions import Form, decimals, kind_of
+from onehall.contracts.questions import Form, conditional_documents, decimals, held_licence, kind_of
 from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.item_result import ACTS_ON_HELD, ItemResult
 from services.cases.catalogue.result_fields import (
     AT_MOST,
     NUMBER,
@@ -106,6 +107,8 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
     if "form" in description:
         yield from _errors_of_granted(description) if granted_in(description) else ()
         yield from _errors_of_result(description)
+        if "effect" in description.get("result", {}):
+            yield from _errors_of_effects(description)
         yield from _errors_of_conditions(description)
         yield from _errors_of_counting(description)
         yield from _errors_of_persons(description)
@@ -171,6 +174,16 @@ def _errors_of_result(description: dict[str, Any]) -> Iterator[tuple[str, Locali
     for name in description.get("result", {}).get("replaces_by", ()):
         if name not in stated:
             yield "$.result.replaces_by", localize("evidence-field", field=name)
+
+
+def _errors_of_effects(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    result = ItemResult.of(description["result"])
+    situations = description["form"]["properties"].get(conditional_documents.QUESTION, {}).get("enum", ())
+    for code in sorted(result.situation_effects.keys() - set(situations)):
+        yield "$.result.situation_effects", localize("effect-situation", word=code)
+    effects = {result.situation_effects.get(code, result.effect) for code in situations} or {result.effect}
+    if effects & ACTS_ON_HELD and not held_licence.is_in(description):
+        yield "$.result.effect", localize("effect-question", field=held_licence.QUESTION)
 
 
 def _errors_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:

@@ -34,7 +34,8 @@ RENEWED: Final = "renewed"
 """A newer certificate of the same holder has replaced this one."""
 ERROR: Final = "error"
 FALSE_STATEMENT: Final = "false-statement"
-REVOCATION_REASONS: Final = (ERROR, FALSE_STATEMENT, "ground-gone", "at-request", "misused")
+AT_REQUEST: Final = "at-request"
+REVOCATION_REASONS: Final = (ERROR, FALSE_STATEMENT, "ground-gone", AT_REQUEST, "misused")
 """The reasons for revoking a result: our mistake, a false statement, a basis that no longer exists, the holder's
 request, and misuse."""
 
@@ -48,6 +49,10 @@ class Content:
     code: str
     fields: Mapping[str, Any] = field(default_factory=dict)
     reason: str | None = None
+    line: str | None = None
+    """The id of the first licence in the line that this result continues or ends."""
+    schemas: Mapping[str, dict[str, Any]] = field(default_factory=dict)
+    """The schemas of such a result's fields, because its own item does not know those of its predecessors."""
 
     @property
     def named(self) -> str | None:
@@ -122,6 +127,17 @@ class Result:
         """
         is_over = self.valid_until is not None and day > self.valid_until
         return EXPIRED if self.status == VALID and is_over else self.status
+
+
+@dataclass(frozen=True, slots=True)
+class Licence:
+    """An approval that a later case can replace or end."""
+
+    result: Result
+    content: Content
+    situation: str | None
+    followed_by: str | None
+    """The number of the case that has replaced or ended it."""
 
 
 def find_rare_characters(result: Result, content: Content) -> str:

@@ -22,6 +22,8 @@ from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
+from services.cases.documents.licences import approval as licences
+from services.cases.documents.licences.approval import Approval
 from services.cases.documents.results import (
     certificate_replacement_rules,
     domain,
@@ -52,6 +54,7 @@ class DecisionInput:
     note: str | None = None
     granted: Mapping[str, Any] = field(default_factory=dict)
     newer: str | None = None
+    approval: Approval | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +84,8 @@ def follow(tx: Transaction, item: ServiceItem, change: Change, action: str, deci
 
 def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: DecisionInput) -> None:
     case, decision = change.case, change.case.decision or ""
+    approval = decision_input.approval or Approval(item)
+    item = approval.item
     declared: dict[str, Any] = item.description.get("result", {})
     is_granted = decision == "approved"
     issued_on = filing_day(tx.now)
@@ -118,9 +123,13 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         region=case.region,
     )
     if is_granted:
-        stated = numbering.complete(tx, item, result, stated, decision_input.granted)
+        stated = numbering.complete(
+            tx, item, result, stated, {**approval.kept, **decision_input.granted}, approval.line
+        )
     content = Content(readable_codes.new(store.CODE_LENGTH), stated, decision_input.note)
-    if result.form == domain.CERTIFICATE and declared.get("replaces_by"):
+    if approval.licence:
+        result = licences.insert_follower(tx, approval, result, content, {**answers, **decision_input.granted})
+    elif result.form == domain.CERTIFICATE and declared.get("replaces_by"):
         result = _insert_as_successor(tx, case, result, content, item, decision_input)
     else:
         if (
@@ -146,7 +155,8 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         valid_until=result.valid_until.isoformat() if result.valid_until else "-",
     )
     outbox.add(tx.session, event, sequence=1, actor=change.actor)
-    plan_reminder(tx, result, item)
+    # the reminder of a predecessor has waited for this case, and ends with it
+    plan_reminder(tx, result, item, is_restored=approval.effect == "replaces")
     official_seals.plan(tx, result)
 
 
@@ -271,12 +281,16 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     """Revoke the result of a case. If a valid certificate was a mistake or is reviewed, the one before it is valid
     again."""
     declared: dict[str, Any] = item.description.get("result", {})
+    if licences.lock_line(tx, item, case) and reason == domain.REOPENED:
+        licences.require_last_of_line(tx, case)
     replaces = bool(declared.get("replaces_by"))
     if replaces:
         # before any row is locked, as in `_insert_as_successor`. Otherwise a replaced certificate could be restored
         # while it is being revoked
         store.lock_certificates(tx.session, case.applicant, declared["code"])
     revoked = store.revoke(tx.session, case.number, reason, tx.now)
+    if revoked and (predecessor := licences.restore(tx, item, case, revoked, reason)):
+        return _follow_restored(tx, predecessor)
     if not replaces or revoked is None or reason not in (domain.ERROR, domain.REOPENED):
         return Revocation(was_valid=revoked is not None)
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
@@ -286,8 +300,13 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     if successor is None:
         return Revocation(was_valid=True)
     store.restore(tx.session, successor, instead_of=revoked)
-    plan_reminder(tx, successor, tx.item(successor.item, successor.item_version), is_restored=True)
-    return Revocation(was_valid=True, restored=successor.number if successor.status_on(today) == domain.VALID else "-")
+    return _follow_restored(tx, successor)
+
+
+def _follow_restored(tx: Transaction, restored: Result) -> Revocation:
+    plan_reminder(tx, restored, tx.item(restored.item, restored.item_version), is_restored=True)
+    is_valid = restored.status_on(filing_day(tx.now)) == domain.VALID
+    return Revocation(was_valid=True, restored=restored.number if is_valid else "-")
 
 
 def plan_reminder(tx: Transaction, result: Result, item: ServiceItem, *, is_restored: bool = False) -> None:

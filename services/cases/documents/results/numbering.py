@@ -37,13 +37,18 @@ _DIGITS: Final = re.compile("0*[1-9][0-9]{0,8}")
 
 
 def complete(
-    tx: Transaction, item: ServiceItem, result: Result, answers: Mapping[str, Any], granted: Mapping[str, Any]
+    tx: Transaction,
+    item: ServiceItem,
+    result: Result,
+    answers: Mapping[str, Any],
+    granted: Mapping[str, Any],
+    line: str | None = None,
 ) -> dict[str, Any]:
     """Return all that the result of an approval states: the answers, what is granted, and its numbers.
 
     A case that was decided before keeps the numbers that it had, unless another result has them too. Numbers that are
     `granted` were given by the department's own system, and the platform gives none in their place. Raise
-    `InvalidInput` if another result has a granted number.
+    `InvalidInput` if another result has a granted number, unless that is in the same `line` of licences.
     """
     fields = granted_in(item.description)
     patterns = {name: field[NUMBER] for name, field in fields.items() if NUMBER in field}
@@ -52,7 +57,7 @@ def complete(
     while True:
         values |= numbers_of(tx, patterns, result.issued_on, values)
         stated = {**answers, **domain.in_order(fields, values)}
-        duplicates = _find_duplicates(tx, item, result, stated, previous)
+        duplicates = _find_duplicates(tx, item, result, stated, previous, line)
         errors = [
             Fault(pointer=f"{POINTER}/{name}", rule=UNIQUE, value=other.number)
             for name, other in duplicates.items()
@@ -81,11 +86,17 @@ def numbers_of(
 
 
 def _find_duplicates(
-    tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any], previous: Mapping[str, Any]
+    tx: Transaction,
+    item: ServiceItem,
+    result: Result,
+    stated: Mapping[str, Any],
+    previous: Mapping[str, Any],
+    line: str | None,
 ) -> dict[str, Result]:
     """Return, by the name of the field, the other result that has its number."""
     unique = uniqueness.unique_in(tx, item, stated)
     others = uniqueness.lock_and_list(tx, unique.values()) if unique else []
+    others = [(other, content) for other, content in others if (content.line or other.id) != line]
     return {
         name: other
         for name, value in unique.items()

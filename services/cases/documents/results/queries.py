@@ -13,6 +13,7 @@ from onehall.contracts import access
 from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.core import access_log
 from services.cases.core import store as cases
@@ -23,6 +24,7 @@ from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.second_officer.domain import REOPEN, REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
+from services.cases.documents.licences import family
 from services.cases.documents.results import domain, holder, official_seals, store
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.documents.results.domain import Content, Result
@@ -153,7 +155,9 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
 def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[str, Any]:
     item = tx.item(result.item, result.item_version)
     view = result_view(result, content, item, day, issuer_in(tx, result, item))
-    return view | {"renewable_from": None, "may_renew": False} if tx.catalogue.is_closed(result.item) else view
+    if view["renewable_from"] and not family.can_be_renewed(tx.catalogue, result):
+        return view | {"renewable_from": None, "may_renew": False}
+    return view
 
 
 def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
@@ -170,9 +174,14 @@ def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
     result, content = require_own(tx, number)
     access_log.log_personal_data_access(tx, result.holder, access.RESULT)
     item = tx.item(result.item, result.item_version)
+    services = family.list_services(tx.catalogue, result)
+    status = result.status_on(filing_day(tx.now))
+    possible = {domain.VALID: ACTS_ON_HELD, domain.EXPIRED: {"renews", "ends"}}.get(status, ())
+    has_change = any(service["effect"] == "replaces" for service in services)
     return _view(tx, result, content, filing_day(tx.now)) | {
         "photo": shown_photo(tx, result, item),
-        "amendments": amendments_of(tx.catalogue, item),
+        "services": [service for service in services if service["effect"] in possible],
+        "amendments": [] if has_change else amendments_of(tx.catalogue, item),
     }
 
 
@@ -180,7 +189,7 @@ def may_renew(tx: Transaction, result: Result) -> bool:
     """Return whether the holder may renew the certificate today."""
     declared = tx.item(result.item, result.item_version).description.get("result", {})
     day = domain.renewable_from(result, declared)
-    return day is not None and day <= filing_day(tx.now)
+    return day is not None and day <= filing_day(tx.now) and family.find_renewal_item(tx.catalogue, result) is not None
 
 
 def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | ServiceError:

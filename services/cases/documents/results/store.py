@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.util import readable_codes
 from onehall.contracts.files import RESULT_DOCUMENT
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
-from services.cases.documents.results.domain import LOST, Content, Result
+from services.cases.documents.results.domain import LOST, Content, Licence, Result
 
 MAX_PER_TYPE: Final = 200
 
@@ -108,6 +108,32 @@ _SUCCESSION = text(
     ORDER BY r.issued_at DESC, r.id LIMIT :most
     """  # noqa: S608
 )
+_LICENCES = text(
+    f"""
+    SELECT {_COLUMNS}, content,
+        (SELECT cases.form ->> 'situation' FROM cases WHERE cases.number = results.number),
+        (SELECT next.number FROM results next WHERE next.id = results.replaced_by)
+    FROM results
+    WHERE holder = :holder AND decision = 'approved' AND paper <> 'decision'
+        AND (paper = :paper OR item = ANY (CAST(:items AS text[])))
+        AND coalesce(number = CAST(:number AS text), status = 'valid')
+    ORDER BY issued_at DESC, id LIMIT :most
+    """  # noqa: S608
+)
+_END_LICENCE = text(
+    "UPDATE results SET status = :status, ended_at = coalesce(ended_at, :now), end_reason = :reason,"
+    " replaced_by = CAST(:by AS uuid) WHERE id = CAST(:id AS uuid)"
+)
+_RESTORE_LICENCE = text(
+    f"""
+    UPDATE results SET status = 'valid', ended_at = NULL, end_reason = NULL, replaced_by = NULL
+    WHERE holder = :holder AND replaced_by = CAST(:by AS uuid) AND end_reason = :reason RETURNING {_COLUMNS}
+    """  # noqa: S608
+)
+_FOLLOWER = text(
+    f"SELECT {_COLUMNS}, content FROM results"  # noqa: S608
+    " WHERE id = (SELECT replaced_by FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1)"
+)
 _TYPES_WITH_SEVERAL = text(
     "SELECT paper FROM results WHERE holder = :holder AND form = 'certificate' AND status = 'valid'"
     " GROUP BY paper HAVING count(*) > 1 ORDER BY paper"
@@ -196,7 +222,9 @@ def insert(
 ) -> None:
     """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates
     (`certificate_replacement_rules`)."""
-    encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
+    # Version skew with 0.5: it cannot read the newer keys, which only items with new keys fill.
+    written = {key: value for key, value in asdict(content).items() if value or key in ("code", "fields", "reason")}
+    encrypted = cipher.encrypt(json.dumps(written, ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
     company = {"company": json.dumps(result.company) if result.company else None}
@@ -227,6 +255,30 @@ def list_succession(session: Session, cipher: DataCipher, holder: str, certifica
     """List the certificates that a person has or had of one kind, with any status and what has replaced them."""
     rows = session.execute(_SUCCESSION, {"holder": holder, "paper": certificate_type, "most": MAX_PER_TYPE})
     return [HeldCertificate(*_from_row(row[:-3], cipher), *row[-3:]) for row in map(tuple, rows)]
+
+
+def list_licences(
+    session: Session, cipher: DataCipher, holder: str, paper: str, items: list[str], number: str | None
+) -> list[Licence]:
+    """List a holder's approvals of this type or these items: all of one case, or else those that nothing has ended."""
+    values = {"holder": holder, "paper": paper, "items": items, "number": number, "most": MAX_PER_TYPE}
+    return [Licence(*_from_row(row[:-2], cipher), *row[-2:]) for row in map(tuple, session.execute(_LICENCES, values))]
+
+
+def end_licence(session: Session, licence: str, status: str, reason: str, by: Result) -> None:
+    session.execute(_END_LICENCE, {"id": licence, "status": status, "reason": reason, "by": by.id, "now": by.issued_at})
+
+
+def restore_licence(session: Session, holder: str, by: str, reason: str) -> Result | None:
+    """Undo `end_licence`, unless the licence was revoked for another reason since."""
+    row = session.execute(_RESTORE_LICENCE, {"holder": holder, "by": by, "reason": reason}).one_or_none()
+    return None if row is None else Result(*row)
+
+
+def load_follower(session: Session, cipher: DataCipher, number: str) -> tuple[Result, Content] | None:
+    """Return the result that has replaced or ended the last one of this case."""
+    row = session.execute(_FOLLOWER, {"number": number}).one_or_none()
+    return None if row is None else _from_row(row, cipher)
 
 
 def list_types_with_several(session: Session, holder: str) -> list[str]:

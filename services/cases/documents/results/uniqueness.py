@@ -60,6 +60,9 @@ def find_duplicate(
     is_of_series = pattern is not None and _fits(pattern, stated[name])
     for other, content in others:
         is_in_use = other.status == domain.VALID or other.end_reason == domain.RENEWED
+        # a cancellation only quotes the number of its licence
+        if content.line and other.paper == domain.DECISION:
+            continue
         if other.number == result.number or not (is_in_use or (is_new and is_of_series)):
             continue
         if pattern is None:

@@ -75,6 +75,10 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
     }
 
 
+def stated_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+    return _fields(content, item)
+
+
 def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return what the office has granted, in the form of `_fields`."""
     return [each for each in _fields(content, item) if each["name"] in granted_in(item.description)]
@@ -108,11 +112,11 @@ def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[di
 def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
     """Return what a result says, each field with its title, its value, and the labels of its choices. `is_public`
     returns only what everybody may know."""
-    known = known_in(item.description)
+    known = {**known_in(item.description), **content.schemas}
     return [
         {
             "name": name,
-            "title": label_of(item.description, name),
+            "title": known[name]["x-title"] if name in content.schemas else label_of(item.description, name),
             "value": money_format.normalized(known[name], value),
             "format": known[name].get("format", known[name].get("x-kind")),
             "labels": identity_document_labels.labels_of(name, known, content.fields),

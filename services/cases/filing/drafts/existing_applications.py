@@ -78,7 +78,9 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
 
 
 def _is_lasting(tx: Transaction, code: str) -> bool:
-    return _result_of(tx, code).get("form") in _LASTING
+    """Where people choose among their licences, having one is no reason for a warning."""
+    result = tx.catalogue.get(code).result if code in tx.catalogue else None
+    return result is not None and result.form in _LASTING and not result.acts_on_held
 
 
 def _result_of(tx: Transaction, code: str) -> Mapping[str, Any]:

@@ -22,6 +22,7 @@ from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations.domain import described
 from services.cases.documents.evidence import domain, fetchable_documents
 from services.cases.documents.evidence.views import fetched_in
+from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import queries as document_queries
 from services.cases.documents.requirements.views import documents_view
@@ -68,6 +69,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     answers = validation.only_asked(draft.form, item.validator)
     description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
     description = conditional_documents.resolve(description, answers)
+    description = licence_choices.offer(tx, description, draft.applicant)
     offered = fetchable_documents.described(tx, description, answers)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
@@ -90,7 +92,10 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
                 description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources)
             ),
         ),
-        "faults": validation.errors_in(answers, item.validator),
+        "faults": [
+            *validation.errors_in(answers, item.validator),
+            *licence_choices.list_faults(tx, item, draft.applicant, answers),
+        ],
         "registers": registry_documents,
         "hindrances": unmet_conditions_in(tx, item, answers),
         "costs": costs_of(tx.catalogue, item, answers),

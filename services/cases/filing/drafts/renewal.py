@@ -11,6 +11,7 @@ from typing import Any, Final
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions import Form, Question
+from onehall.contracts.responses.licences import LicenceDraft
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.question_meaning import asks_the_same, carry_answer
@@ -22,12 +23,14 @@ from services.cases.documents.attachments import private_files
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import CLEAN, documents_of
 from services.cases.documents.attachments.views import to_check_view
+from services.cases.documents.licences import family
 from services.cases.documents.prefilling.form_fill import Answers, fill
 from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.holder import has_beneficiary
 from services.cases.documents.results.queries import may_renew
+from services.cases.filing.drafts import for_licence
 from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.carry_over import is_whole
 from services.cases.filing.drafts.commands import require_draft, save_draft
@@ -39,7 +42,7 @@ _OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_
 """Facts about a person that often change. For these facts, the account is more up to date than an old certificate."""
 
 
-def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
+def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] | None) -> LicenceDraft:
     """Begin a draft that renews a certificate of the actor, and return `{"draft", "case", "files"}`.
 
     `files` are the files of the earlier case. The gateway attaches them to the new draft. A repeated request returns
@@ -51,6 +54,11 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     """
     result, content = require_own(tx, number)
     _require_renewable(tx, result)
+    if service := family.find_renewal(tx.catalogue, result):
+        if service["effect"] == "renews":
+            return for_licence.begin_for_licence(tx, number, service["code"], account, service["situation"])
+        if service["code"] != result.item or service["situation"]:
+            return for_licence.begin_anew(tx, (result, content), service["code"], account, service["situation"])
     offered = tx.catalogue.get_online(result.item)
     access_log.log_personal_data_access(tx, result.holder, access.RESULT)
     draft_store.lock_applicant(tx.session, result.holder)

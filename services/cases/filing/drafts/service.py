@@ -10,8 +10,16 @@ from chassis.domain.case_responses import DocumentsView, SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
+from services.cases.documents.licences import choices as licence_choices
 from services.cases.filing.drafts import commands as draft_commands
-from services.cases.filing.drafts import device_handover, evidence, prefill_invalidation, quick_filing, renewal
+from services.cases.filing.drafts import (
+    device_handover,
+    evidence,
+    for_licence,
+    prefill_invalidation,
+    quick_filing,
+    renewal,
+)
 from services.cases.filing.drafts import queries as draft_queries
 
 
@@ -81,6 +89,8 @@ class DraftEntrypoints(CasesBase):
 
     fill_in_draft = rpc_in_transaction(quick_filing.fill_in)
     renew_certificate = rpc_in_transaction(renewal.renew_certificate)
+    get_licence_choices = rpc_in_transaction(licence_choices.get_licence_choices)
+    begin_for_licence = rpc_in_transaction(for_licence.begin_for_licence)
     hand_over_draft = rpc_in_transaction(device_handover.offer)
     get_handover = rpc_in_transaction(device_handover.peek)
     take_over_draft = rpc_in_transaction(device_handover.take)

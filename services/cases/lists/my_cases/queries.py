@@ -19,6 +19,7 @@ from services.cases.core.authorization_sql import Scope
 from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view, time_view
+from services.cases.documents.licences import family
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
 from services.cases.lists.my_cases import domain, store, todos
@@ -159,7 +160,7 @@ def _unseen(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
 
 def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["ending"]:
-        if _can_be_filed(tx.catalogue, row["item"]) and _may_renew(tx, row):
+        if _can_be_filed(tx.catalogue, _find_renewal(tx, row)) and _may_renew(tx, row):
             yield _certificate(tx, row) | {"kind": domain.RENEW}
 
 
@@ -194,7 +195,7 @@ def _ending_later(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     until = day_of(tx.now) + OFFERED_BEFORE
     for row in found["ending"]:
         is_soon = date.fromisoformat(row["valid_until"]) <= until
-        if is_soon and _can_be_filed(tx.catalogue, row["item"]) and not _may_renew(tx, row):
+        if is_soon and _can_be_filed(tx.catalogue, _find_renewal(tx, row)) and not _may_renew(tx, row):
             yield _certificate(tx, row) | {"why": domain.BY_END}
 
 
@@ -220,13 +221,19 @@ def _may_renew(tx: Transaction, row: Row) -> bool:
     return day_of(tx.now) >= date.fromisoformat(row["valid_until"]) - renewal_time(declared)
 
 
+def _find_renewal(tx: Transaction, row: Row) -> str:
+    issued = family.Issued(row["paper"], row["item"], row["department"], row["region"])
+    return family.find_renewal_item(tx.catalogue, issued) or ""
+
+
 def _can_be_filed(catalogue: Catalogue, item: str) -> bool:
     return item in catalogue and catalogue.get(item).is_online
 
 
 def _certificate(tx: Transaction, row: Row) -> dict[str, Any]:
     name = tx.item(row["item"], row["item_version"]).description.get("result", {}).get("name")
-    view = {"item": row["item"], "item_name": tx.catalogue.name_of(row["item"]), "on": row["valid_until"]}
+    item = _find_renewal(tx, row)
+    view = {"item": item, "item_name": tx.catalogue.name_of(item), "on": row["valid_until"]}
     return view | {
         "name": name,
         "named": row["named"],

@@ -61,11 +61,13 @@ _READY: Final = f"""
 """  # noqa: S608
 # a certificate whose holder has applied again needs no reminder
 _ENDING: Final = f"""
-    SELECT number, serial, item, item_version, valid_until,
+    SELECT number, serial, item, item_version, valid_until, paper, department,
+        (SELECT region FROM cases WHERE cases.number = r.number) AS region,
         (SELECT {named()} FROM cases WHERE cases.number = r.number) AS named
     FROM results r
     WHERE holder = :applicant AND status = 'valid' AND form = 'certificate' AND valid_until BETWEEN :today AND :until
-        AND NOT EXISTS (SELECT FROM cases c WHERE c.applicant = r.holder AND c.item = r.item AND c.{_IS_OPEN})
+        AND NOT EXISTS (SELECT FROM cases c WHERE c.applicant = r.holder AND c.{_IS_OPEN}
+            AND coalesce(c.form ->> 'held_licence' = r.number || '-' || r.serial, c.item = r.item))
     ORDER BY valid_until, number LIMIT :max_waiting
 """  # noqa: S608
 _UNSEEN: Final = f"""

@@ -1,0 +1,171 @@
+"""What an approval does with the licence that its case has chosen, and how that is undone.
+
+A licence and its successors are a line, and at most one result of a line is valid. Every change of a line first takes
+the lock of its holder and type.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any, Final
+
+from onehall.contracts.approval_warnings import HOLDS_LICENCE
+from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
+from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.licences import choices, values
+from services.cases.documents.licences.values import Stated
+from services.cases.documents.results import domain, holder, store
+from services.cases.documents.results.domain import Content, Licence, Result
+from services.cases.rules.workflow.case import Case
+
+_OF_DOCUMENT: Final = ("photo", "valid_months", "validity", "annex", "replaces_by")
+_MAX_WARNINGS: Final = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Approval:
+    item: ServiceItem
+    """The item with the result that this case gets. A cancellation, for one, grants no number and no last day."""
+    effect: Effect | None = None
+    licence: Licence | None = None
+    kept: Mapping[str, Any] = field(default_factory=dict)
+    """The granted values that the successor keeps unless the office enters others."""
+
+    @property
+    def line(self) -> str | None:
+        if self.licence is None:
+            return None
+        return self.licence.content.line or self.licence.result.id
+
+
+def require_approval(tx: Transaction, item: ServiceItem, case: Case) -> Approval:
+    """Lock and check the chosen licence. Raise `InvalidInput` if the case can no longer act on it."""
+    if item.result is None or item.result.effect is None:
+        return Approval(item)
+    answers = cases.load_form(tx.session, case.number)
+    store.lock_certificates(tx.session, case.applicant, item.result.code)
+    return plan(tx, item, answers, choices.require_choice(tx, item, case, answers))
+
+
+def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence: Licence | None) -> Approval:
+    effect = choices.find_effect(item, answers)
+    if item.result is None or effect is None or item.result.effects == {"pays"}:
+        return Approval(item, effect)
+    declared = dict(item.description["result"])
+    if effect not in GIVES_DOCUMENT:
+        declared = {key: value for key, value in declared.items() if key not in _OF_DOCUMENT}
+        if item.result.effects & GIVES_DOCUMENT:
+            declared.pop("granted", None)
+        declared |= {"code": domain.DECISION, "form": "decision", "electronic": False}
+        return Approval(ServiceItem(item.description | {"result": declared}), effect, licence)
+    if licence is None:
+        return Approval(item, effect)
+    granted = granted_in(item.description)
+    kept = values.carry(load_stated(tx, licence), values.list_fields(item, without=item.form.questions))
+    optional = set(kept)
+    if _keeps_last_day(effect, licence):
+        optional.add(VALID_UNTIL)
+        if VALID_UNTIL in granted and licence.result.valid_until:
+            kept[VALID_UNTIL] = licence.result.valid_until.isoformat()
+    if granted:
+        required = [name for name in declared["granted"].get("required", ()) if name not in optional]
+        declared["granted"] = declared["granted"] | {"required": required}
+    return Approval(ServiceItem(item.description | {"result": declared}), effect, licence, kept)
+
+
+def _keeps_last_day(effect: Effect | None, licence: Licence) -> bool:
+    """A decision without a last day says nothing about the paper that it has granted, so that is not unlimited."""
+    is_known = licence.result.form == domain.CERTIFICATE or licence.result.valid_until is not None
+    return effect == "replaces" and is_known
+
+
+def load_stated(tx: Transaction, licence: Licence) -> Stated:
+    return Stated.of(licence.content, tx.item(licence.result.item, licence.result.item_version))
+
+
+def list_warnings(tx: Transaction, approval: Approval, item: ServiceItem, case: Case) -> Iterator[str]:
+    """Warn of licences that stay valid although the applicant may have meant them."""
+    is_second = approval.effect == "issues" and item.result is not None and item.result.is_one_per_holder
+    if is_second or (approval.effect in ACTS_ON_HELD and approval.licence is None):
+        for licence in choices.list_valid(tx, item, case.applicant)[:_MAX_WARNINGS]:
+            yield f"{HOLDS_LICENCE}:{licence.result.document_number}"
+
+
+def insert_follower(
+    tx: Transaction, approval: Approval, result: Result, content: Content, given: Mapping[str, Any]
+) -> Result:
+    """End the chosen licence, and save its successor or the decision that cancels it. `given` has the answers and what
+    is granted. Return the result as it was saved."""
+    licence = approval.licence
+    assert licence is not None  # noqa: S101
+    before = load_stated(tx, licence)
+    asked = values.list_fields(approval.item)
+    if approval.effect == "ends":
+        # the decision says what was cancelled, whatever the form says
+        own = {name: value for name, value in content.fields.items() if name not in values.match(before.schemas, asked)}
+        stated = values.update(before, asked, own, own)
+        store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
+    else:
+        stated = values.update(before, asked, {**given, **content.fields}, content.fields)
+        if VALID_UNTIL not in given:
+            result = replace(result, valid_until=_find_last_day(approval, licence, result))
+        store.end_licence(tx.session, licence.result.id, domain.SUPERSEDED, domain.RENEWED, result)
+    if result.company and holder.has_beneficiary(licence.result.company):
+        result = replace(result, company=result.company | {"has_beneficiary": True})
+    content = replace(content, fields=stated.values, schemas=stated.schemas, line=approval.line)
+    store.insert(tx.session, tx.ciphers.results, result, content)
+    return result
+
+
+def _find_last_day(approval: Approval, licence: Licence, result: Result) -> date | None:
+    before = licence.result.valid_until
+    months = approval.item.description["result"].get("valid_months")
+    if _keeps_last_day(approval.effect, licence) or months is None:
+        # a renewal for which nobody has given a day must not make a licence unlimited
+        return before
+    return domain.last_day(max(before or result.issued_on, result.issued_on), months)
+
+
+def lock_line(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    """Take the lock before the result of a case is revoked. Return whether it can be in a line at all."""
+    today = tx.catalogue.get(item.code) if item.code in tx.catalogue else item
+    types = {
+        declared.code
+        for declared in (item.result, today.result)
+        if declared and (declared.effect or tx.catalogue.family_of(declared.code))
+    }
+    for code in sorted(types):
+        store.lock_certificates(tx.session, case.applicant, code)
+    return bool(types)
+
+
+def require_last_of_line(tx: Transaction, case: Case) -> None:
+    """A second approval of an earlier case would put a valid licence beside its successor, or undo a cancellation."""
+    follower = store.load_follower(tx.session, tx.ciphers.results, case.number)
+    if follower and follower[1].line:
+        raise InvalidInput([Fault(pointer="/action", rule="reopenFollowed", value=follower[0].number)])
+
+
+def restore(tx: Transaction, item: ServiceItem, case: Case, revoked: str, reason: str) -> Result | None:
+    """Make the licence valid again on which the `revoked` result has acted, and return it.
+
+    A successor that is revoked for a reason of its own, such as misuse, ends its line.
+    """
+    if item.result is None or not item.result.acts_on_held:
+        return None
+    answers = cases.load_form(tx.session, case.number)
+    if choices.find_number(item, answers) is None:
+        return None
+    if item.result.effect_for(answers) == "ends":
+        ended_as = domain.AT_REQUEST
+    elif reason in (domain.ERROR, domain.REOPENED):
+        ended_as = domain.RENEWED
+    else:
+        return None
+    return store.restore_licence(tx.session, case.applicant, revoked, ended_as)

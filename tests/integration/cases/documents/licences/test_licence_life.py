@@ -1,0 +1,261 @@
+"""A licence is issued, changed, renewed and cancelled by the services of its family."""
+
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from services.cases.casework.case_actions import act_on_case
+from services.cases.casework.case_file import get_case_file
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.core.store import has_open
+from services.cases.documents.licences.choices import get_licence_choices
+from services.cases.documents.results.commands import revoke
+from services.cases.documents.results.queries import get_certificate, get_result
+from services.cases.filing.application_checks import prepare_filing
+from services.cases.filing.application_payload import Application
+from services.cases.filing.drafts.commands import begin_draft, save_draft
+from services.cases.filing.drafts.for_licence import begin_for_licence
+from services.cases.filing.drafts.queries import get_draft
+from services.cases.filing.drafts.renewal import renew_certificate
+from services.cases.filing.submission import submit_case, submit_draft
+from tests.support.cases.transactions import ID_NUMBER, opened
+
+NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
+LAST_DAY = "2027-03-01"
+OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
+ACCOUNT = {"name": "李桂芳", "documents": [["id_number", ID_NUMBER]]}
+GRANTED = {
+    "licence_number": {"title": "证号", "kind": "code", "schema": {"x-unique": True}},
+    "valid_until": {"title": "有效期至", "kind": "date"},
+}
+LICENCE = {"code": "pond-licence", "name": "养殖证", "form": "certificate", "electronic": True}
+PONDS = {"鱼塘": {"q1": "位置", "q2": "品种"}}
+STATED = ["full_name", "id_number", "q1", "q2"]
+
+
+def service(code, result, **keys):
+    terms = {"department": "market-regulation", "region": "511602", "promised_days": 5, "statutory_days": 10}
+    return ServiceItem(compile_item({"code": code, "name": code, **terms, "result": result, **keys}, code, online=True))
+
+
+ISSUES = LICENCE | {"effect": "issues", "asks": GRANTED, "fields": STATED}
+FAMILY = [
+    service("pond", ISSUES, asks=PONDS),
+    service(
+        "pond-change",
+        LICENCE | {"effect": "replaces", "asks": GRANTED, "hand_back": True},
+        asks={"变更": {"q1": "变更后的品种"}},
+        documents={"old": {"name": "原养殖证", "proofs": ["pond-licence"], "needed": "acceptance"}},
+    ),
+    service("pond-renew", LICENCE | {"effect": "renews", "valid_months": 12}),
+    service("pond-end", LICENCE | {"effect": "ends"}),
+    service("pond-end-elsewhere", LICENCE | {"effect": "ends"}, region="511603"),
+]
+
+
+class Office:
+    def __init__(self, database, items=FAMILY):
+        self.database = database
+        self.catalogue = Catalogue(items)
+        self.holder = Actor(str(uuid.uuid4()), "web", "web", acr=3)
+        self.now = NOW
+
+    def do(self, command, *arguments, actor=None, **options):
+        with opened(self.database, actor=actor or self.holder, now=self.now, catalogue=self.catalogue) as tx:
+            return command(tx, *arguments, **options)
+
+    def act(self, number, action, **details):
+        self.do(act_on_case, number, action, actor=OFFICER, note="理由", details=details or None)
+
+    def file(self, item, about=None, **answers):
+        form = self.catalogue.get(item).description["example"] | answers
+        if about:
+            form["held_licence"] = f"{about}-1"
+        number = self.do(submit_case, prepare_filing(self.catalogue, self.holder, Application(item, form)))["number"]
+        self.act(number, "accept")
+        return number
+
+    def issue(self, place="东塘", **answers):
+        number = self.file("pond", q1=place, q2="草鱼", **answers)
+        self.act(number, "approve", granted={"licence_number": f"养{number}", "valid_until": LAST_DAY})
+        return number
+
+    def approve(self, item, about, **answers):
+        number = self.file(item, about, **answers)
+        self.act(number, "approve", granted={}, confirmed=["unverified"])
+        return number
+
+    def statuses(self, *numbers):
+        return [self.do(get_result, number)["status"] for number in numbers]
+
+    def states(self, number):
+        return {field["title"]["zh-Hans"]: field["value"] for field in self.do(get_result, number)["fields"]}
+
+    def choices(self, item):
+        return {choice["number"] for choice in self.do(get_licence_choices, item)["items"]}
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+def refusal(command, *arguments, **options):
+    with pytest.raises(InvalidInput) as refused:
+        command(*arguments, **options)
+    return [(fault["rule"], fault["value"]) for fault in refused.value.faults]
+
+
+def test_one_of_two_licences_is_changed_and_cancelled_and_reopening_restores_it(office):
+    east = office.issue()
+    west = office.issue("西塘")
+    changed = office.approve("pond-change", east, q1="鲈鱼")
+    assert office.statuses(east, changed, west) == ["superseded", "valid", "valid"]
+    assert office.states(changed).items() >= (office.states(east) | {"品种": "鲈鱼"}).items()
+    assert office.do(get_result, changed)["valid_until"] == LAST_DAY
+
+    ended = office.approve("pond-end", changed)
+    decision = office.do(get_result, ended)
+    assert (decision["form"], decision["valid_until"], office.states(ended)["位置"]) == ("decision", None, "东塘")
+    assert office.statuses(east, changed, west) == ["superseded", "revoked", "valid"]
+    assert office.choices("pond-end") == {f"{west}-1"}
+
+    assert refusal(office.act, changed, "reopen") == [("reopenFollowed", ended)]
+    office.act(ended, "reopen")
+    assert office.statuses(east, changed) == ["superseded", "valid"]
+    office.act(changed, "reopen")
+    assert office.statuses(east, changed) == ["valid", "revoked"]
+    office.act(changed, "approve", granted={})
+    assert office.statuses(east, changed, west) == ["superseded", "valid", "valid"]
+
+
+def test_of_two_cases_on_one_licence_one_wins_and_the_other_officer_is_told(office):
+    licence = office.issue()
+    rivals = [office.file("pond-change", licence), office.file("pond-end", licence)]
+    with ThreadPoolExecutor() as pool:
+        approvals = {number: pool.submit(office.act, number, "approve") for number in rivals}
+    (winner,) = (number for number in rivals if approvals[number].exception() is None)
+    (loser,) = set(rivals) - {winner}
+    assert refusal(approvals[loser].result) == [("licenceFollowed", winner)]
+    assert office.do(get_case_file, loser, actor=OFFICER)["licence"]["obstacle"]["value"] == winner
+
+
+def test_a_case_names_only_an_own_licence_for_which_its_office_is_competent(office):
+    licence = office.issue()
+    assert refusal(Office(office.database).file, "pond-end", licence) == [("licenceUnknown", True)]
+    assert refusal(office.file, "pond-end", held_licence="1") == [("licenceUnknown", True)]
+    assert refusal(office.file, "pond-end-elsewhere", licence) == [("licenceElsewhere", True)]
+    assert office.choices("pond-end-elsewhere") == set()
+    with pytest.raises(ActionNotAllowed):
+        Office(office.database).do(begin_for_licence, f"{licence}-1", "pond-end", ACCOUNT)
+
+
+def test_a_licence_that_has_expired_or_was_revoked_since_the_filing_is_not_changed(office):
+    licence = office.issue()
+    change = office.file("pond-change", licence)
+    office.now += timedelta(days=400)
+    assert refusal(office.act, change, "approve") == [("licenceExpired", True)]
+    office.do(revoke, licence, "misused", "理由", actor=OFFICER)
+    assert refusal(office.act, change, "approve") == [("licenceRevoked", True)]
+
+
+@pytest.mark.parametrize(("reason", "status"), [("error", "valid"), ("misused", "superseded")])
+def test_only_a_successor_that_was_a_mistake_brings_its_predecessor_back(office, reason, status):
+    licence = office.issue()
+    changed = office.approve("pond-change", licence)
+    office.do(revoke, changed, reason, "理由", actor=OFFICER)
+    assert office.statuses(licence) == [status]
+    office.act(changed, "reopen")
+    office.act(changed, "approve")
+    assert office.statuses(licence, changed) == ["superseded", "valid"]
+
+
+def test_a_successor_cannot_take_the_number_of_another_line(office):
+    other = office.issue("西塘")
+    change = office.file("pond-change", office.issue())
+    assert refusal(office.act, change, "approve", granted={"licence_number": f"养{other}"}) == [("x-unique", other)]
+
+
+def test_the_choice_fills_the_form_and_replaces_the_upload(office):
+    fathers = office.issue(full_name="李大山", id_number="440524188001010014")
+    draft = office.do(begin_draft, str(uuid.uuid4()), "pond-change", ACCOUNT)["id"]
+
+    def choose(answer, **typed):
+        office.do(save_draft, draft, None, {"held_licence": answer, **typed}, None)
+        found = office.do(get_draft, draft)
+        form = found["draft"]["form"]
+        return form.get("full_name"), form.get("q1"), [document["code"] for document in found["item"]["documents"]]
+
+    assert choose(f"{fathers}-1") == ("李大山", "草鱼", [])
+    assert choose("paper") == (None, None, ["old"])
+    assert choose(f"{fathers}-1", q1="鲈鱼") == ("李大山", "鲈鱼", [])
+    shown = office.do(get_case_file, office.do(submit_draft, draft)["number"], actor=OFFICER)
+    assert [field["value"] for field in shown["licence"]["changes"]] == ["鲈鱼"]
+    assert shown["granted_before"] == {"licence_number": f"养{fathers}", "valid_until": LAST_DAY}
+    assert shown["licence"]["is_handed_back"]
+
+
+def test_a_licence_on_paper_needs_the_number_and_the_last_day_and_ends_no_other(office):
+    held = office.issue()
+    change = office.file("pond-change")
+    assert refusal(office.act, change, "approve", granted={}) == [("required", True)] * 2
+    granted = {"licence_number": f"纸{change}", "valid_until": LAST_DAY}
+    warning = f"holds-licence:{held}-1"
+    assert refusal(office.act, change, "approve", granted=granted, confirmed=["unverified"]) == [("confirm", warning)]
+    office.act(change, "approve", granted=granted, confirmed=["unverified", warning])
+    assert office.statuses(held, change) == ["valid", "valid"]
+
+
+def test_the_page_of_a_licence_and_its_reminder_lead_to_the_renewal(office):
+    licence = office.issue()
+    other = office.issue("西塘")
+    offered = office.do(get_certificate, f"{licence}-1")["services"]
+    assert [entry["code"] for entry in offered] == ["pond-change", "pond-renew", "pond-end"]
+    office.now += timedelta(days=350)
+    renamed = ACCOUNT | {"name": "李芳"}
+    draft = office.do(renew_certificate, f"{licence}-1", renamed)["draft"]
+    assert office.do(begin_for_licence, f"{licence}-1", "pond-renew", renamed)["draft"] == draft
+    renewal = office.do(submit_draft, draft)["number"]
+    assert office.do(renew_certificate, f"{licence}-1", renamed)["case"] == renewal
+    with office.database.transaction() as session:
+        waiting = [has_open(session, office.holder.subject, "pond-renew", f"{case}-1") for case in (licence, other)]
+    assert waiting == [True, False]
+    office.act(renewal, "accept")
+    office.act(renewal, "approve")
+    assert office.do(get_result, renewal)["valid_until"] == "2028-03-01"
+    assert office.states(renewal).items() >= (office.states(licence) | {"姓名": "李芳"}).items()
+
+
+def test_each_situation_has_its_own_effect(cases_database):
+    situations = [{"code": "new", "name": "新办"}, {"code": "end", "name": "注销"}]
+    result = ISSUES | {"situation_effects": {"end": "ends"}, "complete": True}
+    office = Office(cases_database, [service("pond", result, asks=PONDS, situations=situations)])
+    licence = office.issue()
+    assert [entry["situation"] for entry in office.do(get_certificate, f"{licence}-1")["services"]] == ["end"]
+    assert refusal(office.file, "pond", situation="end") == [("required", True)]
+    ended = office.approve("pond", licence, situation="end")
+    assert office.statuses(licence) == ["revoked"]
+    assert (office.do(get_result, ended)["form"], office.states(ended)["位置"]) == ("decision", "东塘")
+
+
+def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_day(cases_database, monkeypatch):
+    before = [service("pond", {}, asks=PONDS), service("pond-end", {})]
+    office = Office(cases_database, before)
+    old = office.approve("pond", None)
+    office.approve("pond-end", None)
+    printed = office.do(get_result, old)
+    linked = [replace(item, description=item.description | {"version": 2}) for item in FAMILY]
+    versions = {(item.code, item.version): item for item in (*before, *linked)}
+    monkeypatch.setattr("services.cases.core.transaction.Transaction.item", lambda _, *key: versions[key])
+    office.catalogue = Catalogue(linked)
+    assert office.do(get_result, old)["fields"] == printed["fields"]
+    assert office.choices("pond-end") == {f"{old}-1"}
+    assert refusal(office.approve, "pond-change", old) == [("required", True)] * 2
+    office.approve("pond-end", old)
+    assert office.statuses(old) == ["revoked"]
