@@ -38,6 +38,8 @@ class Service(Value):
     needs_visit = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
+    family: tuple[str, ...] = ()
+    """The effects of the services that act on its result. Each has its effect at the end of its code."""
 
     def write(self, city: City, code: str, edition: int) -> None:
         """Publish the first or the second edition."""
@@ -53,6 +55,7 @@ class Service(Value):
         item = wait_until(f"{code} is open", lambda: _read_if_open(city.staff_api, code))
         if not self.is_bundle:
             names = [f"--name={language}=云川银行" for language in ("zh-Hans", "zh-Hant", "en")]
+            names += [f"--item={code}-{effect}" for effect in self.family]
             city.run("partner", "agree", PARTNER, "--reference", code, "--until", "2999-12-31", "--item", code, *names)
         documents = self.documents or tuple(document["code"] for document in item["documents"])
         parts = tuple(part["item"] for part in item.get("parts") or ())
@@ -71,6 +74,8 @@ class Service(Value):
         answers["post_to"] = journey.company.address if journey.company else person.street
         if company:
             answers |= {"company_name": company.name, "credit_code": company.code}
+        if journey.line:
+            answers["held_licence"] = f"{journey.line[0]}-1"
         return answers | self.own_answers(company or Company.new())
 
 
@@ -118,9 +123,16 @@ class Written(Service):
 
     name = "written"
     asks_for_address = has_inspection = is_renewable = True
+    family = ("replaces", "ends")
 
     def write(self, city: City, code: str, edition: int) -> None:
-        _publish_sources(city, _sign_permit(code, edition))
+        permit = _sign_permit(code, edition)
+        permit["result"] |= {"code": f"{code}-result", "effect": "issues"}
+        family = [
+            _permit(f"{code}-{effect}", name, 1, {"premises": "招牌所在地址"}, result=permit["result"] | {"effect": effect})
+            for effect, name in zip(self.family, ("户外招牌变更", "户外招牌注销"), strict=True)
+        ]
+        _publish_sources(city, permit, *family)
 
     def own_answers(self, company: Company) -> dict[str, Any]:
         return {"premises": INSPECTED_PREMISES, "material": "木材"}

@@ -65,7 +65,7 @@ class Deregistered(Renamed):
         journey.city.check_register(journey.company)
 
     def why_not(self, combination: Combination) -> str | None:
-        if combination.course.name == "renew":
+        if combination.course.name in ("renew", "change", "cancel"):
             return "a deregistered company files nothing"
         return super().why_not(combination)
 
@@ -110,8 +110,8 @@ class Closed(Change):
     def why_not(self, combination: Combination) -> str | None:
         if not combination.applicant.can_sign_in:
             return "closing an account needs a sign-in"
-        if combination.course.name in ("withdraw", "renew") and not combination.applicant.has_agent:
-            return "nobody is left to withdraw or renew"
+        if combination.course.name in ("withdraw", "renew", "change", "cancel") and not combination.applicant.has_agent:
+            return "nobody is left to withdraw or to apply again"
         return None
 
 

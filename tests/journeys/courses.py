@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tests.journeys.browser import DeadEnd, translate
-from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE
+from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE, Item
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
 from tests.journeys.value import Value
 
@@ -18,6 +18,8 @@ class Course(Value):
 
     tasks: tuple[str, ...] = ()
     """The kinds of task that it brings about."""
+    line: tuple[str, ...] = ()
+    """The statuses of the certificates in the line of its licence, in the end."""
 
     def act(self, journey: Journey) -> None:
         journey.city.staff_api.act(journey.number, "accept")
@@ -220,6 +222,36 @@ class Renew(Course):
         return None if combination.service.is_renewable else "the service issues nothing that is renewed"
 
 
+class ChangeLicence(Course):
+    """Whoever is entitled chooses the new licence in another service of its family."""
+
+    name = "change"
+    effect = "replaces"
+    line = ("superseded", "valid")
+
+    def follow_up(self, journey: Journey) -> None:
+        # A grant for the issuing service alone does not cover the others.
+        agents = [*journey.entitled, *filter(None, [journey.representative])]
+        agent = next(agent for agent in agents if not agent.items)
+        issuer = journey.item
+        journey.line = [journey.number]
+        journey.item = Item(f"{issuer.code}-{self.effect}", issuer.name, ())
+        try:
+            journey.line.append(journey.combination.channel.file(journey, agent))
+        finally:
+            journey.item = issuer
+        journey.city.staff_api.act(journey.line[-1], "accept_and_approve")
+
+    def why_not(self, combination: Combination) -> str | None:
+        return None if self.effect in combination.service.family else "the service issues no licence with a family"
+
+
+class CancelLicence(ChangeLicence):
+    name = "cancel"
+    effect = "ends"
+    line = ("revoked",)
+
+
 class Book(Course):
     """The filer books a visit, and whoever is entitled then shows their card in the hall."""
 
@@ -238,4 +270,4 @@ class Book(Course):
         journey.record("next-step.check-in", is_found, page)
 
 
-COURSES = (Approve(), Refuse(), Correct(), Recheck(), Question(), Withdraw(), Renew(), Book())
+COURSES = (Approve(), Refuse(), Correct(), Recheck(), Question(), Withdraw(), Renew(), ChangeLicence(), CancelLicence(), Book())

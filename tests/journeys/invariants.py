@@ -102,6 +102,20 @@ def results_name_the_applicant(journey: Journey) -> None:
             journey.record("identity.verify", f"{name[0]}*" in verified and name not in verified, verified)
 
 
+@after("follow-up")
+def a_line_of_licences_has_at_most_one_valid_result(journey: Journey) -> None:
+    if not journey.line:
+        return
+    staff = journey.city.staff_api
+    results = [staff.read(f"/cases/{number}/result/details") for number in journey.line]
+    certificates = [staff.read(f"/verify/{result['code']}") for result in results if result["form"] == "certificate"]
+    statuses = tuple(certificate["status"] for certificate in certificates)
+    journey.record("identity.line", statuses == journey.combination.course.line, statuses)
+    last_days = {certificate["valid_until"] for certificate in certificates}
+    journey.record("identity.line-last-day", len(last_days) == 1, last_days)
+    journey.record("identity.line-holder", journey.applicant.name in str(results[-1]), results[-1])
+
+
 # 2. Access: the entitled can list and open the case and its parts, and nobody else can do either.
 
 

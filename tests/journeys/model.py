@@ -122,6 +122,8 @@ class Journey:
     """The partner's own number for the case."""
     booking: str = ""
     renewal: str = ""
+    line: list[str] = field(default_factory=list)
+    """The case that has issued a licence, and the one that has changed or cancelled it."""
     pending: str = ""
     """The kind of task that waits for the applicant."""
     news: str = ""

@@ -47,6 +47,7 @@ async def _show(
         result=result,
         granted_fields=granted_in_words(result, page.translate),
         is_card=can_be_shown and page.channel.is_own_device and not page.actor.roles and not page.acts_for_person,
+        is_holder=not page.holder.mandate,
         stated=stated_in_words(result, page.translate),
         now=clock.now().isoformat(),
         case=number,

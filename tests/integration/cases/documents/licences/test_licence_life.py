@@ -10,7 +10,7 @@ import pytest
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.case_actions import act_on_case
-from services.cases.casework.case_file import get_case_file
+from services.cases.casework.case_file import get_case_file, get_version
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.store import has_open
@@ -31,7 +31,7 @@ LAST_DAY = "2027-03-01"
 OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
 ACCOUNT = {"name": "李桂芳", "documents": [["id_number", ID_NUMBER]]}
 GRANTED = {
-    "licence_number": {"title": "证号", "kind": "code", "schema": {"x-unique": True}},
+    "licence_number": {"title": "证号", "schema": {"x-unique": True}},
     "valid_until": {"title": "有效期至", "kind": "date"},
 }
 LICENCE = {"code": "pond-licence", "name": "养殖证", "form": "certificate", "electronic": True}
@@ -71,7 +71,8 @@ class Office:
             return command(tx, *arguments, **options)
 
     def act(self, number, action, **details):
-        self.do(act_on_case, number, action, actor=OFFICER, note="理由", details=details or None)
+        versions = [self.do(get_version, number)]
+        self.do(act_on_case, number, action, actor=OFFICER, note="理由", details=details or None, versions=versions)
 
     def file(self, item, about=None, **answers):
         form = self.catalogue.get(item).description["example"] | answers
