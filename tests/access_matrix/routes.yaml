@@ -261,6 +261,7 @@ routes:
   POST /cases/{number}/missing: {names: case, may: clerk officers, sends: {call_note: photo}}
   GET /certificates/{number}: {names: certificate}
   GET /certificates/{number}/changed: {names: certificate}
+  POST /certificates/{number}/apply: {names: certificate}
   POST /certificates/{number}/renew: {names: certificate}
   POST /account/evidence/{number}/{document}: {names: evidence, may: citizen, once: true}
 
@@ -453,6 +454,7 @@ leads-back:
   - GET /kiosk/print/results/{number}
   - GET /kiosk/print/receipts/{number}
   - GET /cases/{number}/result/revocation
+  - GET /certificates/{number}/apply
   - GET /certificates/{number}/renew
   - GET /cases/{number}/progress-code
   - GET /cases/{number}/declarations/check
@@ -470,6 +472,7 @@ leads-back:
 open:
   - GET /api/v1/items/{code}
   - GET /api/v1/items/{code}/known-answers
+  - GET /api/v1/items/{code}/licences
   - GET /api/v1/lists/{code}
   - GET /api/v1/halls/{hall}
   - GET /api/v1/halls/{hall}/board

@@ -90,6 +90,7 @@ def fill_in_drafts(hall: Hall) -> None:
     citizen = hall.citizen
     for item in ("elderly-card", "birth"):
         citizen.get(f"/items/{item}/known-answers")
+        citizen.get(f"/items/{item}/licences")
         form = hall.example(item)
         draft = f"/drafts/{citizen.post('/drafts', item=item, form=form)['id']}"
         field = next(name for name, value in form.items() if isinstance(value, str))

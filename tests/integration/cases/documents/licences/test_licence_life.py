@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
@@ -105,6 +106,15 @@ class Office:
 @pytest.fixture
 def office(cases_database):
     return Office(cases_database)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def no_results_left(cases_database):
+    """Other tests read all results and scheduled events of this database with the shipped catalogue."""
+    yield
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM schedule WHERE key IN (SELECT number FROM cases WHERE item LIKE 'pond%')"))
+        session.execute(text("DELETE FROM results WHERE item LIKE 'pond%'"))
 
 
 def refusal(command, *arguments, **options):
