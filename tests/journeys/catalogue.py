@@ -129,7 +129,9 @@ class Written(Service):
         permit = _sign_permit(code, edition)
         permit["result"] |= {"code": f"{code}-result", "effect": "issues"}
         family = [
-            _permit(f"{code}-{effect}", name, 1, {"premises": "招牌所在地址"}, result=permit["result"] | {"effect": effect})
+            _permit(
+                f"{code}-{effect}", name, 1, {"premises": "招牌所在地址"}, result=permit["result"] | {"effect": effect}
+            )
             for effect, name in zip(self.family, ("户外招牌变更", "户外招牌注销"), strict=True)
         ]
         _publish_sources(city, permit, *family)

@@ -270,4 +270,15 @@ class Book(Course):
         journey.record("next-step.check-in", is_found, page)
 
 
-COURSES = (Approve(), Refuse(), Correct(), Recheck(), Question(), Withdraw(), Renew(), ChangeLicence(), CancelLicence(), Book())
+COURSES = (
+    Approve(),
+    Refuse(),
+    Correct(),
+    Recheck(),
+    Question(),
+    Withdraw(),
+    Renew(),
+    ChangeLicence(),
+    CancelLicence(),
+    Book(),
+)
