@@ -217,6 +217,9 @@ class DocumentsView(TypedDict):
     seen: list[str]
     fetched: list[str]
     waived: NotRequired[list[str]]
+    may_be_absent: NotRequired[list[str]]
+    absent: NotRequired[dict[str, str]]
+    """The applicant's reasons for not having documents."""
 
 
 class StepRecordView(TypedDict):

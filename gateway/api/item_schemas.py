@@ -57,6 +57,9 @@ class ItemDocument(BaseModel):
     is_form: bool | None = Field(default=None, description="whether it is a form of the office that people fill in")
     blank: FormFile | None = Field(default=None, description="the office's form to fill in")
     sample: FormFile | None = Field(default=None, description="a filled-in example of the form")
+    may_be_absent: bool | None = Field(
+        default=None, description="whether applicants may say why they do not have it, and file without it"
+    )
     is_own_id: bool | None = Field(
         default=None, description="whether it is the applicant's own ID card, which an account of level 3 need not send"
     )

@@ -127,3 +127,7 @@ def most_sent(types: Collection[str], extension: str, most: int) -> int:
     because they are shrunk. A file whose extension belongs to another type does not count as a picture."""
     is_other = any(extension in endings for kind, endings in EXTENSIONS.items() if kind not in PICTURES)
     return MAX_SENT if takes_pictures(types) and not is_other else most
+
+
+MAX_ABSENCE_REASON: Final = 300
+"""The length of an applicant's reason for not having a document."""

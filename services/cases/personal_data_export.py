@@ -19,6 +19,7 @@ from services.cases.core.form_versions.store import load_for_parts
 from services.cases.core.joint_parts import store as joint
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, time_view
+from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.store import list_filers
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.views import attachment_view
@@ -43,12 +44,14 @@ def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
     _require_themselves(tx.actor)
     drafts = draft_store.list_whole(tx.session, tx.ciphers.drafts, tx.actor.subject, MAX_DRAFTS)
     files = attachments.list_of_many(tx.session, tx.ciphers.files, drafts=[draft.id for draft in drafts])
+    absent = absences.load_of_drafts(tx, [draft.id for draft in drafts])
     return [
         {
             **listed_view(draft, tx),
             "form": draft.form,
             "left_over": dict(draft.left_over),
             "is_lost": draft.is_lost,
+            "absent_documents": absent[draft.id],
             "files": [attachment_view(file) for file in files[draft.id]],
         }
         for draft in drafts
@@ -108,6 +111,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     changes = form_versions.list_for_cases(tx, rows[:size], entries)
     files = attachments.list_of_many(tx.session, tx.ciphers.files, numbers=numbers)
     declared = declarations.list_of_cases(tx.session, numbers)
+    absent = absences.load_of_cases(tx, numbers)
     contacts = contact_details.load(tx, rows[:size])
     filers = list_filers(tx, [case.joint or case.number for case in rows[:size]])
 
@@ -126,6 +130,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
                 {"document": declaration.document, "declared_at": time_view(declaration.declared_at)}
                 for declaration in declared[case.number]
             ],
+            "absent_documents": absent[case.number],
             "contact": contacts[case.number]._asdict(),
             # What is recorded of an agent is the agent's data.
             "filed_as": filer["person"] if filer else None,

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import BaseModel, Field
 
 from gateway.api.documents.declaration_schemas import Declared
+from gateway.api.schemas import Body, Text
+from onehall.contracts.files import MAX_ABSENCE_REASON
 
 
 class File(BaseModel):
@@ -63,8 +66,21 @@ class Documents(BaseModel):
     declared: list[Declared] = Field(description="documents that the applicant has declared instead of handing them in")
     declarable: list[str] = Field(description="documents that the applicant can still declare while the case is open")
     seen: list[str] = Field(description="documents whose originals staff have seen, so that no file is needed")
+    may_be_absent: list[str] | None = Field(
+        default=None, description="documents for which a draft takes a reason instead of a file"
+    )
+    absent: dict[str, str] | None = Field(
+        default=None,
+        description="why the applicant does not have documents, by their codes. Staff can still request them",
+    )
     waived: list[str] | None = Field(
         default=None,
         description="documents that are not needed: one's own ID card at level 3, and a company's own business licence",
     )
     fetched: list[str] = Field(description="documents that came from their issuer, so that no file is needed")
+
+
+class AbsentDocuments(Body):
+    absent: dict[Text, Annotated[Text, Field(min_length=1, max_length=MAX_ABSENCE_REASON)] | None] = Field(
+        max_length=100, description="reasons by the codes of documents. `null` takes one back, and others stay"
+    )

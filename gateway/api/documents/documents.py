@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
-from gateway.api.documents.document_schemas import Documents, File
+from gateway.api.documents.document_schemas import AbsentDocuments, Documents, File
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
@@ -63,6 +63,13 @@ async def list_draft_documents(services: Services, actor: CasesActor, draft: Id)
     if "waived" in found and actor.acr >= IN_PERSON:
         found = await services.by(actor).call(cases.list_draft_documents, draft, await account_of(services, actor))
     return JSONResponse(found)
+
+
+@router.patch("/drafts/{draft:code}/documents", status_code=204)
+async def save_absent_documents(services: Services, actor: CasesActor, draft: Id, body: AbsentDocuments) -> Response:
+    """Say why the applicant does not have documents in `may_be_absent`. The draft can then be filed without them."""
+    await services.by(actor).call(cases.save_absent_documents, draft, body.absent)
+    return Response(status_code=204)
 
 
 @router.get("/cases/{number:code}/documents", response_model=Documents)

@@ -118,6 +118,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
         "tables": _tables(common["form"], rows, correction, unknown),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
+        "absent": _list_absent(file, common),
         "unanswered": unanswered,
         "others": _others(file, common, correction, with_files)
         + _list_left_out(file, common["form"], correction, page),
@@ -340,13 +341,20 @@ def _lacking(file: CaseFile, common: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [each for each in common["documents"] if each["is_missing"] or each["may_follow"]]
 
 
+def _list_absent(file: CaseFile, common: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the documents that the applicant does not have, while staff have to decide whether they need them."""
+    if not common["is_open"] or file["case"]["answer_by"]:
+        return []
+    return [document for document in common["documents"] if document["is_absent"]]
+
+
 def _others(
     file: CaseFile, common: Mapping[str, Any], correction: Correction | None, with_files: set[str]
 ) -> list[dict[str, Any]]:
     """Return the documents that have no file and are still not missing: staff have seen the original, the applicant has
     declared the facts instead, or the document is optional."""
     named = {each["code"]: each for each in common["documents"]}
-    lacking = {each["code"] for each in _lacking(file, common)}
+    lacking = {each["code"] for each in _lacking(file, common) + _list_absent(file, common)}
     can_be_asked = correction.documents if correction else {}
     codes = [each for each in dict.fromkeys((*named, *can_be_asked)) if each not in with_files | lacking]
     return [
@@ -354,6 +362,7 @@ def _others(
             "name": can_be_asked[code].label if code in can_be_asked else named[code]["name"],
             "is_seen": code in named and named[code]["is_seen"],
             "is_declared": code in named and named[code]["is_declared"],
+            "absence": file["documents"].get("absent", {}).get(code),
             "ask": can_be_asked.get(code),
         }
         for code in codes

@@ -26,6 +26,7 @@ from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
+from gateway.pages.documents import absences
 from gateway.pages.documents.attachments import (
     are_refused,
     described,
@@ -226,7 +227,8 @@ def _ticks_in(posted: FormData) -> Ticks:
 
 
 def _documents_in(posted: FormData) -> list[str]:
-    return [str(code)[:64] for code in posted.getlist(DOCUMENTS)]
+    absent = absences.reasons_in(posted)
+    return [str(code)[:64] for code in posted.getlist(DOCUMENTS) if code not in absent]
 
 
 def _document_errors(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:

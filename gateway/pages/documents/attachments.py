@@ -19,6 +19,7 @@ from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.i18n import Catalogue
+from gateway.pages.documents import absences
 from gateway.pages.documents.missing_certificate_photo import printed_in
 from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.problems import describe_error
@@ -27,7 +28,7 @@ from gateway.web import form_recovery
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import MandateChanged, Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.files import DOCX, FAULTS, PICTURES, XLSX, accepted, takes_pictures
+from onehall.contracts.files import DOCX, FAULTS, MAX_ABSENCE_REASON, PICTURES, XLSX, accepted, takes_pictures
 from onehall.contracts.questions import conditional_documents
 
 router = APIRouter()
@@ -96,6 +97,10 @@ def described(
                 "may_follow": code in found["may_follow"],
                 "may_declare": code in found["declarable"],
                 "is_declared": code in declared_codes,
+                "may_be_absent": code in found.get("may_be_absent", ()),
+                "is_absent": code in found.get("absent", ()),
+                "absence": found.get("absent", {}).get(code, ""),
+                "max_absence": MAX_ABSENCE_REASON,
                 "is_seen": code in found["seen"],
                 "is_handed_in": any(each["status"] in HANDED_IN for each in files),
                 "files": [describe_file(each, page) for each in files],
@@ -161,6 +166,8 @@ def upload_error_text(code: str, page: Page) -> str:
     """
     result = next((each for each in _upload_results(page) if each.get("document") == code), {})
     error, value = result.get("fault", ""), result.get("of", "")
+    if error == absences.NO_REASON:
+        return page.translate("absence.no-reason", limit=MAX_ABSENCE_REASON)
     if error == "nothing":
         return page.translate("document.nothing-chosen")
     if error in ("count", "total", "size"):
@@ -191,6 +198,13 @@ async def save_uploads(page: Page, target_of: Callable[[FormData], dict[str, str
     `target_of` is a function that returns the draft or case to which the files belong. It gets the fields of the form
     that come before the files.
     """
+    posted = await _save_files(page, target_of, document)
+    if (absences.reasons_in(posted) or absences.pressed_document(posted)) and (draft := target_of(posted).get("draft")):
+        await absences.save_reasons(page, draft, posted)
+    return posted
+
+
+async def _save_files(page: Page, target_of: Callable[[FormData], dict[str, str]], document: str) -> FormData:
     _ = page.signed_in
     if not page.request.headers.get("content-type", "").startswith("multipart/"):
         return await page.form()

@@ -6,6 +6,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.pages.cases.move_or_delete_file import change_files
+from gateway.pages.documents import absences
 from gateway.pages.documents.attachments import (
     are_refused,
     described,
@@ -59,6 +60,8 @@ async def go_on(page: ThisPage, draft: str) -> Response:
     url = draft_url(page, draft)
     if are_refused(page):
         return _redirect_with_refusal(page, draft)
+    if document := absences.pressed_document(posted):
+        return RedirectResponse(f"{url}/documents#document-{document}", 303)
     if BACK in posted:
         opened = await open_draft(page, draft)
         return RedirectResponse(opened.before(f"{url}/documents"), 303)

@@ -89,6 +89,7 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     yield Field((*path, "hint"), t("editor.hint"))
     rare = partial(Field, is_rare=True)
     yield rare((*path, "may_follow"), t("editor.may-follow"), "flag")
+    yield rare((*path, "may_be_absent"), t("item-key.may_be_absent"), "flag")
     yield rare((*path, "may_be_declared"), t("editor.may-be-declared"), "flag")
     yield rare((*path, "is_form"), t("editor.is-form"), "flag", default=document_name_detection.is_form(name))
     moments = {"filing": t("editor.at-filing"), "acceptance": t("editor.at-acceptance")}

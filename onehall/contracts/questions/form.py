@@ -144,6 +144,11 @@ class Document:
         return bool(self.described.get("is_own_id"))
 
     @property
+    def may_be_absent(self) -> bool:
+        """Whether applicants may say why they do not have it, and file without it."""
+        return bool(self.described.get("may_be_absent")) and self.source == "applicant"
+
+    @property
     def is_own_licence(self) -> bool:
         """Whether the applicant's business licence suffices."""
         return self.holder == "applicant" and BUSINESS_LICENCE in self.proofs and self.source == "applicant"

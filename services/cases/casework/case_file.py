@@ -44,6 +44,7 @@ from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
+from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
@@ -209,7 +210,8 @@ def file_of(
     files = [each for each in attached if is_visible(tx, each)]
     described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
     waived = list_waived(described, case.applicant, is_identified=case.is_identified)
-    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), waived=waived)
+    absent = absences.load_of_case(tx, number, described)
+    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), waived=waived, absent=absent)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -327,13 +329,16 @@ def _documents(
     fetched: Collection[str],
     *,
     waived: Collection[str],
+    absent: absences.Reasons,
 ) -> DocumentsView:
     """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
     demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
-    return documents_view(described, files, declared, demanded, seen, fetched, waived=waived, member=tx.actor.member)
+    return documents_view(
+        described, files, declared, demanded, seen, fetched, waived=waived, absent=absent, member=tx.actor.member
+    )
 
 
 def _requestable_again(

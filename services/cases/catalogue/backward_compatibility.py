@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
@@ -46,6 +47,7 @@ NEW_KEYS: Final = {
         of_item=(
             *("handling", "agents", "guide.audience", "steps.in_person"),
             "documents.holder",
+            "documents.may_be_absent",
             "result.effect",
             "verified_identity",
         ),
@@ -70,6 +72,18 @@ def upgrade_errors(session: Session, descriptions: Iterable[Description]) -> lis
 def require_upgraded(session: Session, descriptions: Iterable[Description]) -> None:
     if errors := upgrade_errors(session, descriptions):
         raise BrokenCatalogue(errors)
+
+
+def as_importable(session: Session, guides: Sequence[dict[str, Any]]) -> Sequence[dict[str, Any]]:
+    # Version skew with 0.5: imports go on during an upgrade, so they leave out the key that would be refused.
+    if feature_gates.is_finished(session, "0.6.0"):
+        return guides
+    guides = deepcopy(guides)
+    for guide in guides:
+        for document in guide.get("documents", {}).values():
+            if isinstance(document, dict):
+                document.pop("may_be_absent", None)
+    return guides
 
 
 def array_warnings(session: Session, descriptions: Iterable[Description], now: datetime) -> list[ItemError]:

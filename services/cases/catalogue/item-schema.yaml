@@ -174,6 +174,8 @@ properties:
         is_form: {type: boolean}
         # it is the applicant's own ID card, which is not asked of an account of level 3
         is_own_id: {type: boolean}
+        # applicants may say why they do not have it, and file. An import sets it where it has guessed the necessity
+        may_be_absent: {type: boolean}
         # whose it is. A company that files for itself is not asked for the applicant's business licence
         holder: {enum: [applicant, agent, representative, spouse, other]}
         # it is asked for only with these answers, or once for each row of a group. Then `required` is false, so that

@@ -15,6 +15,7 @@ from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, unused_view
+from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import commands as declaration_commands
@@ -69,13 +70,14 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaration_commands.declare_with_filing(tx, case, filing)
+    absent = absences.move_to_case(tx, draft, filing.applicant, resolved, case.number)
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     prefilling.save_mismatches(tx, case.number, item, form)
     usable = [each for each in filing.consents if each not in filing.unused_consents]
     fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
     fetched_codes |= waived_in(case, item.description)
     attachments.require_documents(
-        tx.session, filing, resolved, number=case.number, is_whole=is_whole, fetched=fetched_codes
+        tx.session, filing, resolved, number=case.number, is_whole=is_whole, fetched=fetched_codes | absent
     )
     if usable:
         consent.consent_with_filing(tx, case.number, usable)

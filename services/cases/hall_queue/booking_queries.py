@@ -121,6 +121,7 @@ def _documents(item: Mapping[str, Any], state: Mapping[str, Any] | None) -> list
     if state:
         uploaded = [each["code"] for each in state["asked"] if each["files"]]
         status |= dict.fromkeys(state.get("waived", ()), "if-needed")
+        status |= dict.fromkeys(state.get("absent", ()), "if-needed")
         status |= dict.fromkeys([*uploaded, *state["seen"]], "provided")
         status |= dict.fromkeys(state["missing"], "bring") | dict.fromkeys(state["fetched"], "fetched")
     documents: list[BookedDocument] = []

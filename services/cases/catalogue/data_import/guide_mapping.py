@@ -25,6 +25,8 @@ _AMOUNT: Final = re.compile(r"(?:¥|人民币)?((?:[0-9]{1,9}|[1-9][0-9]{0,2}(?:
 _SITUATION_NUMBER: Final = re.compile(r"^情形[0-9一二三四五六七八九十]+[:：、.] ?(?=.)")
 _EVERYBODY: Final = {"zh-Hans": "个人和单位", "en": "People and organisations"}
 _NO_SITUATION: Final = "以上都不是"
+_GUESSED: Final = "guessed"
+"""The necessity of a material that is required only because the list does not say."""
 
 Entry = TypeVar("Entry")
 
@@ -170,7 +172,8 @@ class GuideContents:
         rest = sorted(documents, key=lambda code: bool(documents[code].keys() & {"optional", "if"}))[_MAX_ENTRIES - 1 :]
         is_optional = all(documents[code].keys() & {"optional", "if"} for code in rest)
         hint = self._text("material", "；".join(names[code] for code in rest))
-        others = _filled(name="其余材料", optional=is_optional, hint=hint)
+        is_guessed = all(documents[code].keys() & {"optional", "if", "may_be_absent"} for code in rest)
+        others = _filled(name="其余材料", optional=is_optional, may_be_absent=is_guessed and not is_optional, hint=hint)
         return {code: each for code, each in documents.items() if code not in rest} | {"further-materials": others}
 
     def _document(self, name: str, rows: list[Row]) -> dict[str, Any]:
@@ -193,19 +196,23 @@ class GuideContents:
             name=self._text("material", name),
             **{"if": {QUESTION: list(listed_in)} if len(listed_in) < len(dict(self._situations.values())) else None},
             optional=not is_required,
-            may_follow=is_required and "required" not in needs,
+            may_follow=is_required and {"required", _GUESSED}.isdisjoint(needs),
+            may_be_absent=is_required and _GUESSED in needs,
             hint=self._text("material_hint", "\n".join(dict.fromkeys(filter(None, hints)))),
         )
 
     def _necessity(self, row: Row, name: str) -> str:
         need = self._words.read(row, "necessity") or self._words.read(row, "is_required")
+        is_guessed = not need
         if not need:
             # an officer can ask for a missing material, but nobody can file without a required one that they lack
             service = f"{self._head.name} {row['situation']}"
             is_conditional = row["needed_if"] or material_conditions.is_conditional(name, service)
             need = "optional" if is_conditional else "required"
             self._report.note_reading(row.line, "necessity", name if is_conditional else "", labels("necessity")[need])
-        return "may-follow" if self._words.read(row, "may_follow") == "yes" and need == "required" else need
+        if self._words.read(row, "may_follow") == "yes" and need == "required":
+            return "may-follow"
+        return _GUESSED if is_guessed and need == "required" else need
 
 
 def _filled(**values: object) -> dict[str, Any]:

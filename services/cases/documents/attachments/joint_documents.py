@@ -172,6 +172,8 @@ def _merge_two(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
         one = _undecided(one, one.get("for_each"))
     if one.get("holder") != other.get("holder") or Document.of(one).is_own_licence != Document.of(other).is_own_licence:
         one = {key: value for key, value in one.items() if key != "holder"}
+    if "may_be_absent" in one or "may_be_absent" in other:
+        one = one | {"may_be_absent": all(document.get("may_be_absent") for document in needed)}
     at_acceptance = all(each.get("needed") == attachments.ACCEPTANCE for each in needed or (one, other))
     return one | {
         "required": one["required"] or other["required"],

@@ -6,15 +6,18 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import Part
 from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.joint_documents import described, merged_of, of_case
 from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import joint as joint_declarations
+from services.cases.documents.declarations.store import list_demands
 from services.cases.documents.requirements import from_registries
 from services.cases.documents.requirements.views import documents_view
 
@@ -44,10 +47,27 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     waived = list_waived(item, applicant)
     return {
         "documents": documents_view(
-            item, files, declared, seen=seen, fetched=fetched_codes, waived=waived, member=tx.actor.member
+            item,
+            files,
+            declared,
+            seen=seen,
+            fetched=fetched_codes,
+            waived=waived,
+            absent=_load_absent(tx, joint, parts, item),
+            member=tx.actor.member,
         ),
         "asked_documents": item["documents"],
     }
+
+
+def _load_absent(tx: Transaction, joint: str, parts: Sequence[Part], item: dict[str, Any]) -> absences.Reasons:
+    """A reason no longer stands once any part has requested the document."""
+    reasons = absences.load_of_joint(tx, joint, item)
+    if reasons:
+        codes = {part.case.number: part.documents for part in parts if part.case}
+        for number, document in list_demands(tx.session, list(codes)):
+            reasons.pop(joint_code(codes[number], document), None)
+    return reasons
 
 
 def _for_reader(tx: Transaction, joint: str, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:

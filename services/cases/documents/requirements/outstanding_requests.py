@@ -17,6 +17,7 @@ from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.waivers import list_waived
@@ -119,6 +120,7 @@ PROVIDED_DOCUMENTS: Final = Prepared(
     WHERE file.status = ANY (CAST(:handed_in AS text[])) AND NOT {attachments.is_unsent("file")}
     UNION SELECT number, document, false FROM asked JOIN declarations USING (number) WHERE demanded_at IS NULL
     UNION SELECT number, document, false FROM asked JOIN evidence USING (number) WHERE status = :used
+    UNION SELECT number, document, false FROM ({absences.STANDING}) AS standing
     UNION SELECT number, jsonb_array_elements_text(entry.details -> 'seen'), true
     FROM asked JOIN case_history AS entry USING (number)
     WHERE entry.details ? 'seen' AND NOT {store.is_undone("entry")}
@@ -193,6 +195,7 @@ def list_unseen(session: Session, case: Case, item: Mapping[str, Any]) -> list[s
     number = case.number
     provided = attachments.list_handed_in(session, number) | store.list_seen(session, number) | waived_in(case, item)
     provided |= declaration_rules.active_documents(declarations.list_of_case(session, number))
+    provided |= absences.list_standing(session, number, item)
     provided |= from_registries.of_case(session, number, item["documents"])
     lacking = attachment_rules.missing(store.load_resolved(session, number, dict(item)), provided)
     return [*lacking.now, *lacking.later]

@@ -14,6 +14,7 @@ from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.joint_parts import store as joint_parts
 from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import access, joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.waivers import list_waived
@@ -51,8 +52,16 @@ def list_documents(
             form, history = cases.load_form(tx.session, case.number), cases.load_history(tx.session, case.number)
             item = resolve_for_case(item, form, files, history, fetched_codes)
         waived = list_waived(item, case.applicant, is_identified=case.is_identified)
+        absent = absences.load_of_case(tx, case.number, item)
         return documents_view(
-            item, files, *declared_and_demanded, seen, fetched_codes, waived=waived, member=tx.actor.member
+            item,
+            files,
+            *declared_and_demanded,
+            seen,
+            fetched_codes,
+            waived=waived,
+            absent=absent,
+            member=tx.actor.member,
         )
     upload_target = access.require_target(tx, target)
     if upload_target.is_answer_photo:
@@ -71,7 +80,8 @@ def list_documents(
         item = joint_documents.described(tx.catalogue, described, answers_of(upload_target.draft or ""))
     elif conditional_documents.has_conditions(item):
         item = conditional_documents.resolve(item, answers_of(upload_target.draft or ""))
-    return documents_view(item, files, waived=list_waived(item, upload_target.applicant))
+    absent = absences.load_of_draft(tx, upload_target.draft or "", item)
+    return documents_view(item, files, waived=list_waived(item, upload_target.applicant), absent=absent)
 
 
 def _require_case(tx: Transaction, number: object) -> Case:

@@ -7,6 +7,7 @@ from typing import Any
 
 from chassis.domain.case_responses import DocumentsView, DocumentView
 from onehall.contracts.questions import ApplicableDocument, Document, conditional_documents
+from services.cases.documents.absences.domain import list_excusable
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment, declarable, printed_in
 from services.cases.documents.attachments.views import attachment_view, listed_view
@@ -24,12 +25,13 @@ def documents_view(
     fetched: Collection[str] = (),
     *,
     waived: Collection[str] = (),
+    absent: Mapping[str, str] | None = None,
     member: str | None = None,
 ) -> DocumentsView:
     """Return the documents of an application: each one with its files, and the codes of those that are missing.
 
     `declared` are the declarations that replace documents. Those in `fetched` or `waived` are not missing. `member` is
-    the reader, if they act for a company.
+    the reader, if they act for a company. Nor are those for which `absent` has a reason, until they are `demanded`.
 
     In the result, `declarable` has the documents that may still be declared. Documents that staff have `demanded`, or
     whose originals they have `seen`, are not among them.
@@ -37,7 +39,10 @@ def documents_view(
     present = {each.document for each in attachments if each.status in domain.HANDED_IN}
     # the photo that a certificate shows has to be a file
     originals = set(seen) - {printed_in(item)}
-    lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched, waived))
+    provided = present.union(active_documents(declared), originals, fetched, waived)
+    excusable = [code for code in list_excusable(item) if code not in provided and code not in demanded]
+    reasons = {code: absent[code] for code in excusable if absent and code in absent}
+    lacking = domain.missing(item, provided.union(reasons))
     settled = present.union(demanded, seen, fetched, waived, (each.document for each in declared))
     document_views: list[DocumentView] = [
         {
@@ -62,6 +67,9 @@ def documents_view(
     }
     if waived or any(Document.of(document).is_own_id for document in item.get("documents", ())):
         view["waived"] = list(waived)
+    if excusable:
+        view["may_be_absent"] = excusable
+        view["absent"] = reasons
     return view
 
 

@@ -15,6 +15,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log, draft_access
 from services.cases.core.duplicate_claims.queries import list_typed
 from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.attachments import store as attachments
@@ -87,6 +88,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "documents": documents_view(
             description,
             files,
+            absent=absences.load_of_draft(tx, draft.id, description),
             fetched=fetched_in(registry_documents),
             waived=list_waived(
                 description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources)

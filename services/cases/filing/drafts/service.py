@@ -11,8 +11,8 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
 from services.cases.documents.licences import choices as licence_choices
-from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import (
+    absent_documents,
     device_handover,
     evidence,
     for_licence,
@@ -20,6 +20,7 @@ from services.cases.filing.drafts import (
     quick_filing,
     renewal,
 )
+from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import queries as draft_queries
 
 
@@ -49,6 +50,7 @@ class DraftEntrypoints(CasesBase):
         with self.transaction() as tx:
             return draft_commands.begin_draft(tx, id, item, account, form, save=save, item_version=item_version)
 
+    save_absent_documents = rpc_in_transaction(absent_documents.save_absent_documents)
     join_draft = rpc_in_transaction(draft_commands.join_draft)
     renew_draft = rpc_of_filer(draft_commands.renew_draft)
     delete_draft = rpc_of_filer(draft_commands.delete_draft)

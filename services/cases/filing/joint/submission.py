@@ -13,6 +13,7 @@ from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.parties import stated_company
 from services.cases.core.store import load_resolved
 from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.attachments.waivers import list_waived
@@ -65,13 +66,14 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
         for case in begun.values():
             joint_declarations.copy_to_part(tx, case, filing.by)
     draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, begun)
+    absent = absences.move_to_case(tx, draft, filing.applicant, description, number)
     # this comes after the files, because files of a deleted draft belong to nothing
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])
     fetched_codes |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
     fetched_codes.update(list_waived(description, filing.applicant))
     attachments.require_documents(
-        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes, joint=number
+        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes | absent, joint=number
     )
     if filing.consents:
         _consent(tx, filing, begun.values(), unused)
