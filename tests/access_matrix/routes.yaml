@@ -135,6 +135,7 @@ routes:
   POST /api/v1/drafts/{draft}/renewal: {names: draft draft-of-partner}
   POST /api/v1/drafts/{draft}/submission: {names: draft, sends: {declarations: []}}
   GET /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner}
+  PATCH /api/v1/drafts/{draft}/documents: {names: draft, sends: {absent: {}}}
   POST /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner, sends: {file: scan.txt}}
   GET /api/v1/documents/{file}: {names: document document-of-draft document-of-partner}
   DELETE /api/v1/documents/{file}: {names: document-of-draft document-of-partner, once: true}

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
 from gateway.i18n import Catalogue
+from gateway.rpc import UnknownMethod
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
+from onehall.contracts.responses.document_figures import DocumentFigures
 
 LISTS: Final[Mapping[str, str]] = {
     "months": "month",
@@ -33,6 +36,7 @@ class PublicStatistics:
 
     counted: dict[str, Any]
     names: dict[str, dict[str, dict[str, str]]]
+    documents: DocumentFigures | None = None
 
     def name(self, kind: str, code: str, translate: Catalogue) -> str:
         """Return the name of a department, item and so on, or of a month. `kind` is the one of `LISTS` that contains
@@ -49,13 +53,20 @@ class PublicStatistics:
         return f"{value:,}"
 
 
-async def load(rpc: Rpc, filters: Mapping[str, str]) -> PublicStatistics:
+async def load(rpc: Rpc, filters: Mapping[str, str], *, with_documents: bool = False) -> PublicStatistics:
     """Get the public statistics, and the names of everything in them. `filters` may have the filters `department`,
     `region` and `month`. If a filter is invalid, `counted["faults"]` says so."""
     counted = await rpc.call(rating.get_figures, *(filters.get(name) for name in ("department", "region", "month")))
     codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
     for kind in ("departments", "regions"):
         codes[kind].update(counted["known"][kind])
+    if with_documents and not counted["faults"]:
+        period = {**filters, "since": counted["from"], "until": counted["until"]}
+        named = {kind: sorted(codes[kind]) for kind in _NAMED}
+        # Version skew with 0.5: its services do not count documents.
+        with suppress(UnknownMethod):
+            documents = await rpc.call(cases.get_document_figures, period, counted["smallest_count"], named)
+            return PublicStatistics(counted, documents["names"], documents)
     names = await rpc.call(cases.get_names, *(sorted(codes[kind]) for kind in _NAMED))
     return PublicStatistics(counted, names)
 

@@ -65,6 +65,11 @@ async def confirm_document_links(page: ThisPage, at: At) -> Response:
     return await _publish(page, at)
 
 
+@router.get("/report")
+async def show_document_report(page: ThisPage) -> Response:
+    return page.render("department/document_report.html", found=await page.call(cases.get_document_report))
+
+
 @router.get("/edit")
 async def edit_document_link(page: ThisPage, at: At, row: SearchText = "") -> Response:
     return await _show_row(page, at, row, {}, {})

@@ -58,7 +58,7 @@ async def go_to_statistics() -> Response:
 
 @router.get("/figures/")
 async def show_statistics(page: ThisPage, filters: Filters) -> Response:
-    statistics = await load(page.rpc, filters.params)
+    statistics = await load(page.rpc, filters.params, with_documents=True)
     errors = {
         field_error["pointer"].strip("/"): _error_text(field_error, statistics, page)
         for field_error in statistics.counted["faults"]
@@ -74,6 +74,7 @@ async def show_statistics(page: ThisPage, filters: Filters) -> Response:
         "feedback/public_statistics.html",
         422 if errors else 200,
         figures=statistics.counted,
+        documents=statistics.documents,
         faults=errors,
         filters=filters,
         choices=choices,

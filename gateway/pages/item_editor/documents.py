@@ -34,7 +34,28 @@ def cards(e: Editing) -> list[Card]:
         )
     ]
     links = [] if e.draft["is_new"] else [(f"/department/items/{e.draft['code']}/forms", t("editor.blanks-link"))]
-    return [card, Card("blanks", t("editor.blanks"), hint=t("editor.blanks-hint"), links=links)]
+    return [*_often_absent(e), card, Card("blanks", t("editor.blanks"), hint=t("editor.blanks-hint"), links=links)]
+
+
+def _often_absent(e: Editing) -> Iterator[Card]:
+    for found in e.draft.get("often_absent", ()):
+        code = found["document"]
+        path = ("documents", code)
+        if e.get(path) is None or e.get((*path, "optional")):
+            continue
+        yield Card(
+            f"absent-{code}",
+            e.t("absence.often", name=chinese(e.get((*path, "name")))),
+            hint=e.t("absence.often-about", absent=found["absent"], needed=found["needed"]),
+            actions=_ways_to_drop(e, code),
+        )
+
+
+def _ways_to_drop(e: Editing, code: str) -> list[Action]:
+    return [
+        Action("drop", e.t("absence.drop"), lambda _: _remove(e, code)),
+        Action("optional", e.t("absence.make-optional"), lambda _: e.put(("documents", code, "optional"), True)),
+    ]
 
 
 def _document(e: Editing, code: str, questions: Questions) -> Card:

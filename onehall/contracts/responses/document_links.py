@@ -63,3 +63,19 @@ class LinksPublished(TypedDict):
     published: int
     refused: dict[str, str]
     left: int
+
+
+class ReportedMaterial(TypedDict):
+    name: str
+    services: list[LinkedService]
+    service_count: int
+
+
+class LinkReport(TypedDict):
+    """In a circle, each material has one service, and the service of the next material issues it."""
+
+    circles: list[list[ReportedMaterial]]
+    discontinued: list[ReportedMaterial]
+    committee: list[ReportedMaterial]
+    unlinked_results: int
+    """How many imported services the search for circles cannot see, because nobody has said what they issue."""

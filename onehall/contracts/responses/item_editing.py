@@ -30,6 +30,14 @@ class Problem(TypedDict):
     circle: list[CircleLink]
 
 
+class OftenAbsent(TypedDict):
+    """Of the decided cases that `needed` a document, `absent` were approved without it."""
+
+    document: str
+    absent: int
+    needed: int
+
+
 class ConfirmedLink(TypedDict):
     types: list[str]
     holder: str
@@ -53,6 +61,7 @@ class ItemDraft(TypedDict):
     problems: list[Problem]
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
+    often_absent: NotRequired[list[OftenAbsent]]
     links: NotRequired[dict[str, ConfirmedLink]]
     """The links that apply to its documents, by their names."""
     bundle: NotRequired[Bundle]

@@ -16,6 +16,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, store
 from services.cases.item_editing.bundles.views import bundle_view
 from services.cases.item_editing.domain import Draft
+from services.cases.item_editing.often_absent import list_often_absent
 from services.cases.item_editing.validation_errors import problems_of
 
 
@@ -32,6 +33,7 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
         shown["certificates"] = list(issued)
         links = link_store.load(tx.session)
         shown["papers"] |= {kind: known.name for kind, known in links.types.items()}
+        shown["often_absent"] = list_often_absent(tx, shown["source"])
         shown["links"] = _find_links(shown["source"], links)
     return shown
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from services.cases.reports.document_figures.service import DocumentFigureEntrypoints
 from services.cases.reports.failed_searches.service import FailedSearchEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
 from services.cases.reports.findings.service import FindingsEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
 
 
-class ReportEntrypoints(FailedSearchEntrypoints, FairnessEntrypoints, FindingsEntrypoints, StatisticsEntrypoints):
+class ReportEntrypoints(
+    DocumentFigureEntrypoints, FailedSearchEntrypoints, FairnessEntrypoints, FindingsEntrypoints, StatisticsEntrypoints
+):
     pass

@@ -99,6 +99,7 @@ def fill_in_drafts(hall: Hall) -> None:
         citizen.ask("PATCH", draft, {"If-Match": "*"}, json={"changes": form})
         for path in ("/drafts", draft, f"{draft}/documents"):
             citizen.get(path)
+        citizen.ask("PATCH", f"{draft}/documents", json={"absent": {}})
         citizen.post(f"{draft}/renewal")
         for each in citizen.get(f"{draft}/documents")["asked"]:
             if "pdf" in each["types"]:

@@ -8,13 +8,14 @@ from chassis.runtime.rpc import rpc
 from onehall.contracts.responses.document_links import LinksPublished
 from services.cases.catalogue.links import store
 from services.cases.core.base import CasesBase, rpc_in_transaction
-from services.cases.item_editing.linking import commands, decisions, queries
+from services.cases.item_editing.linking import commands, decisions, queries, report
 from services.cases.item_editing.linking.materials import list_outdated_items
 from services.cases.item_editing.opening.service import let_others_run
 
 
 class LinkingEntrypoints(CasesBase):
     list_document_links = rpc_in_transaction(queries.list_links)
+    get_document_report = rpc_in_transaction(report.get_report)
     get_document_link = rpc_in_transaction(queries.get_link)
     confirm_document_links = rpc_in_transaction(decisions.confirm_links)
     save_document_link = rpc_in_transaction(decisions.save_link)

@@ -42,7 +42,12 @@ NAMES = {"departments": {}, "regions": {"511602": NAME}, "items": {"card": NAME}
 
 
 def answers(**changes: Any) -> dict[str, Any]:
-    return {"rating.get_figures": STATISTICS | changes, "cases.get_names": NAMES}
+    documents = {"total": {"needed": None}, "months": {}, "departments": {}, "names": NAMES}
+    return {
+        "rating.get_figures": STATISTICS | changes,
+        "cases.get_names": NAMES,
+        "cases.get_document_figures": documents,
+    }
 
 
 def test_tables_contain_what_the_bars_show() -> None:
@@ -50,9 +55,11 @@ def test_tables_contain_what_the_bars_show() -> None:
     response = make_gateway_client(rpc).get("/figures/?department=civil-affairs&lang=en")
     page = response.text.replace("\N{NO-BREAK SPACE}", " ")
     assert response.status_code == 200
-    assert [name for name, _, _ in rpc.calls] == ["rating.get_figures", "cases.get_names"]
+    assert [name for name, _, _ in rpc.calls] == ["rating.get_figures", "cases.get_document_figures"]
     assert rpc.of("rating.get_figures") == [("civil-affairs", None, None)]
-    assert rpc.of("cases.get_names") == [(["=1+1", "civil-affairs"], ["511602"], ["card"], [])]
+    ((filters, smallest, codes),) = rpc.of("cases.get_document_figures")
+    assert (filters["department"], smallest) == ("civil-affairs", 5)
+    assert list(codes.values()) == [["=1+1", "civil-affairs"], ["511602"], ["card"], []]
     for words in ("98.8 %", "1,235", "at least 96 %", "fewer than 5", "November 2026", "Residence permit"):
         assert words in page, words
     assert page.count('class="oh-bar"') == page.count('scope="row"') == 11

@@ -1,0 +1,204 @@
+"""People file an unedited imported guide without a document that they do not have, and the city learns from it."""
+
+import json
+import uuid
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import feature_gates
+from chassis.util import clock
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from services.cases.catalogue import cache
+from services.cases.catalogue.data_import.importer import ListReader
+from services.cases.catalogue.document_kinds import shipped_types
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
+from tests.support.cases.city import Replica
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
+
+ANN = Actor("ann", "web", scopes=("cases",), acr=2)
+COMPANY = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act="bob", acr=2)
+OFFICER = Actor("otto", "web", roles=("officer", "supervisor"), department="civil-affairs")
+REASON = "我<未婚>"
+
+
+def read_guides(*rows):
+    header = "实施编码,事项名称,材料名称,材料必要性,实施主体,行政区划代码,法定办结时限,承诺办结时限\n"
+    lines = "".join(f"{row},民政局,511602,20个工作日,5个工作日\n" for row in rows)
+    return ListReader().read([("list.csv", (header + lines).encode())]).sources
+
+
+class City:
+    def __init__(self, database):
+        self.database = database
+        self.replica = Replica(database, base_url="http://localhost:8000")
+
+    def apply(self, plan):
+        with self.database.transaction() as session:
+            publishing.apply(session, plan, clock.now())
+        self.replica.call("refresh_catalogue")
+
+    def publish(self, guides):
+        self.apply(publishing.plan_import(self.database, guides))
+        self.apply(publishing.plan_opening(self.database, [guide["code"] for guide in guides], online=True))
+
+    def call(self, actor, method, *arguments, **options):
+        return self.replica.call(method, *arguments, actor=actor, **options)
+
+    def begin(self, item, actor=ANN):
+        """Return a draft, and the code of its first document."""
+        draft = str(uuid.uuid4())
+        described = self.call(actor, "get_item", item)
+        self.call(actor, "save_draft", draft, item, described["example"], 0)
+        return draft, described["documents"][0]["code"]
+
+    def file_without(self, item, actor=ANN):
+        draft, document = self.begin(item, actor)
+        self.call(actor, "save_absent_documents", draft, {document: REASON})
+        return self.call(actor, "submit_draft", draft)["number"], document
+
+    def execute(self, statement):
+        with self.database.transaction() as session:
+            session.execute(text(statement))
+
+    def count_documents(self, smallest=1):
+        self.execute("UPDATE outbox SET position = id WHERE position IS NULL")
+        self.replica.call("count_documents")
+        return self.replica.call("get_document_figures", {"since": "2000-01", "until": "2999-01"}, smallest, {})
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    city = City(cases_database)
+    city.publish(read_guides("fund,公积金提取,结婚证或离婚证,", "rent,租房补贴,收入证明,", "loan,贷款,暂住证,必要"))
+    return city
+
+
+def test_a_reason_replaces_the_file_until_it_is_taken_back(city):
+    draft, document = city.begin("fund")
+    pages = staff_client(city.replica, None, (), ANN.subject)
+
+    def press(fields):
+        return pages.post(f"/drafts/{draft}/check", data=fields, headers=HEADERS).text
+
+    assert "请写明没有这份材料的原因" in press({"_save_absence": document, f"_absent.{document}": " "})
+    assert "我&lt;未婚&gt;" in press({f"_absent.{document}": REASON})
+    assert city.call(ANN, "list_documents", {"draft": draft})["missing"] == []
+    assert city.call(ANN, "list_own_drafts")[0]["absent_documents"] == {document: REASON}
+    assert "我没有这份材料" in press({"_remove_absence": document})
+    with pytest.raises(InvalidInput, match=document):
+        city.call(ANN, "submit_draft", draft)
+
+
+def test_a_reason_is_taken_only_from_the_owner_and_where_necessity_was_guessed(city):
+    draft, document = city.begin("loan")
+    with pytest.raises(InvalidInput, match="mayBeAbsent"):
+        city.call(ANN, "save_absent_documents", draft, {document: REASON})
+    draft, document = city.begin("fund")
+    with pytest.raises(NotFound):
+        city.call(COMPANY, "save_absent_documents", draft, {document: REASON})
+    for reasons in ({document: "长" * 301}, {document: REASON, "unknown": REASON}):
+        with pytest.raises(InvalidInput):
+            city.call(ANN, "save_absent_documents", draft, reasons)
+    assert city.call(ANN, "get_draft", draft)["documents"]["missing"] == [document]
+
+
+def test_the_officer_reads_the_reason_first_and_can_still_ask(city):
+    number, document = city.file_without("fund")
+    page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}").text
+    first = page.partition('id="first-title"')[2].partition("</section>")[0]
+    assert "我&lt;未婚&gt;" in first
+    assert f'value="{document}"' in first
+    assert "checked" not in first
+
+    city.call(OFFICER, "act_on_case", number, "request_correction", details={"missing": [{"document": document}]})
+    assert city.call(ANN, "list_documents", {"number": number})["missing"] == [document]
+    with pytest.raises(InvalidInput, match=document):
+        city.call(ANN, "act_on_case", number, "correct")
+
+
+def test_each_part_of_a_bundle_gets_its_own_reasons(city, tmp_path):
+    path = tmp_path / "home.yaml"
+    bundle = {"code": "home", "name": "安居", "department": "civil-affairs", "region": "511602", "summary": "一次办好"}
+    path.write_text(json.dumps(bundle | {"parts": [{"item": "fund"}, {"item": "rent"}]}))
+    with city.database.transaction() as session:
+        report = check_files([path], [item.description for item in cache.load(session).all()])
+    city.apply(publishing.plan_files(city.database, report.files))
+    draft, _ = city.begin("home")
+    codes = city.call(ANN, "get_draft", draft)["documents"]["may_be_absent"]
+    city.call(ANN, "save_absent_documents", draft, dict(zip(codes, ("未婚", "无业"), strict=True)))
+    joint = city.call(ANN, "submit_joint_draft", draft)
+    assert city.call(ANN, "list_documents", {"joint": joint["number"]})["missing"] == []
+    parts = [city.call(OFFICER, "list_documents", {"number": part["number"]}) for part in joint["parts"]]
+    assert [list(part["absent"].values()) for part in parts] == [["未婚"], ["无业"]]
+
+
+def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
+    (guide,) = read_guides("shop,开店,租赁合同,")
+    guide["documents"] |= {
+        "licence": {"name": "营业执照", "proofs": ["company-licence"], "holder": "applicant"},
+        "plan": {"name": "平面图", "optional": True},
+    }
+    city.publish([guide])
+    for action in ("approve", "approve", "approve", "refuse"):
+        number, document = city.file_without("shop", COMPANY)
+        city.call(OFFICER, "act_on_case", number, "accept", details={"seen": ["licence"] * (action == "refuse")})
+        city.call(OFFICER, "act_on_case", number, action, note="已核实")
+    city.file_without("shop", COMPANY)
+
+    figures = city.count_documents()
+    assert (figures["total"]["needed"], figures["total"]["spared"]) == (8, 3)
+    assert [*figures["months"].values(), figures["departments"]["civil-affairs"]] == [figures["total"]] * 2
+    city.execute("DELETE FROM document_figures_counted")
+    assert city.count_documents() == figures
+    hidden = city.count_documents(5)["total"]
+    assert (hidden["needed"], hidden["spared"]) == (10, None)
+
+    editor = staff_client(city.replica, "civil-affairs")
+    url = "/department/items/shop/documents"
+    page = editor.get(url).text
+    assert "4 个已决定办件中，3 个" in page
+    editor.post(url, data=PageForm(page, "editor").fields | {"do": f"absent-{document}:drop"}, headers=HEADERS)
+    assert list(city.call(OFFICER, "get_item_draft", "shop")["source"]["documents"]) == ["licence", "plan"]
+    assert len(city.call(ANN, "get_item", "shop")["documents"]) == 3
+
+    city.call(OFFICER, "act_on_case", number, "reopen", note="误操作")
+    assert city.count_documents()["total"]["needed"] == 6
+
+
+def test_circles_and_dead_ends_are_published_and_reported(city):
+    def service(code, needs, result, effect):
+        (guide,) = read_guides(f"{code},办理{code},证件,")
+        guide["documents"] = {"needed": {"name": "证件", "proofs": [needs], "holder": "applicant"}}
+        guide["result"] = {"code": result, "name": "证件", "form": "certificate", "electronic": True, "effect": effect}
+        return guide
+
+    first, second, third = [code for code in shipped_types() if code.startswith("cn-")][:3]
+    guides = [service("hen", first, second, "issues"), service("egg", second, first, "issues")]
+    city.apply(publishing.plan_import(city.database, [*guides, service("change", third, third, "replaces")]))
+    report = city.call(OFFICER, "get_document_report")
+    assert [[need["services"][0]["code"] for need in circle] for circle in report["circles"]] == [["egg", "hen"]]
+    assert [material["name"] for material in report["discontinued"]] == ["暂住证"]
+    assert "收入证明" in [material["name"] for material in report["committee"]]
+    url = "/department/document-links/report"
+    assert "办理hen" in staff_client(city.replica, None, ("operator",)).get(url).text
+    assert "办理hen" not in staff_client(city.replica, "commerce", OFFICER.roles).get(url).raise_for_status().text
+    with pytest.raises(NotPermitted):
+        city.call(ANN, "get_document_report")
+
+    guides[0]["situations"] = [{"code": "usual", "name": "一般"}, {"code": "first", "name": "首次"}]
+    guides[0]["documents"]["needed"]["if"] = {"situation": ["usual"]}
+    city.apply(publishing.plan_import(city.database, guides))
+    assert city.call(OFFICER, "get_document_report")["circles"] == []
+
+
+def test_an_import_during_an_upgrade_leaves_the_new_key_to_the_next_one(city, monkeypatch):
+    guides = read_guides("card,社保卡挂失,社会保障卡,")
+    with monkeypatch.context() as patch:
+        patch.setattr(feature_gates, "is_finished", lambda _, release: release != "0.6.0")
+        city.publish(guides)
+    assert "may_be_absent" not in city.call(ANN, "get_item", "card")["documents"][0]
+    city.publish(guides)
+    assert city.file_without("card")
