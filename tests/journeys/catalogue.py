@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import yaml
 
@@ -14,6 +14,10 @@ from tests.journeys.model import Agent, Company, Journey
 from tests.journeys.value import Value
 from tests.support.servers.processes import wait_until
 
+if TYPE_CHECKING:
+    from tests.journeys.dimensions import Combination
+
+ABSENCE = "已丢失或损坏"
 ID_CARD = "card"
 """The code of the document with the filer's own ID card."""
 VISIT_PLACE = "市民之家三楼"
@@ -36,6 +40,7 @@ class Service(Value):
     documents: tuple[str, ...] = ()
     """Those that the answers call for, if these are not all."""
     needs_visit = False
+    lacks_documents = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
     family: tuple[str, ...] = ()
@@ -166,6 +171,16 @@ class InPerson(Imported):
     needs_visit = True
 
 
+class Lacking(Imported):
+    """An imported guide whose material the applicant does not have."""
+
+    name = "lacking"
+    lacks_documents = True
+
+    def why_not(self, combination: Combination) -> str | None:
+        return "a partner makes no statement for the applicant" if combination.channel.name == "partner" else None
+
+
 class Template(Service):
     """A copy of the shipped template with which a company's registration is changed."""
 
@@ -204,4 +219,4 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), InPerson(), Template(), Bundle())
+SERVICES = (Written(), Imported(), Lacking(), InPerson(), Template(), Bundle())

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from chassis.domain.working_days import day_of
 from tests.journeys.browser import Api, Browser, DeadEnd, Page, Upload
-from tests.journeys.catalogue import ID_CARD
+from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.city import HALL
 from tests.journeys.model import Agent, Journey
 from tests.journeys.value import Value
@@ -37,6 +37,10 @@ class Application:
         self.browser = browser
         self.documents = journey.item.documents
         self.uploaded: set[str] = set()
+        self.reasons: dict[str, str] = {}
+        if journey.combination.service.lacks_documents:
+            self.reasons = {f"_absent.{document}": ABSENCE for document in self.documents}
+            self.uploaded = {*self.documents, *(f"_file.{document}" for document in self.documents)}
         self.journey = journey
         self.answers: dict[str, str] = {}
         self.empty_lists: set[str] = set()
@@ -124,13 +128,16 @@ class Pages(Channel):
             if name == "_add_row" and group in application.empty_lists:
                 application.empty_lists.remove(group)
                 return browser.post(url or form.action, form.values | typed | {name: value})
+            if application.reasons.get(name) == value:
+                return browser.post(url, form.values | typed | {name: value})
             if application.answers.get(name.rpartition("-")[2]) == value:
                 typed[name] = value
         files = {}
         for name in set(form.uploads) - application.uploaded:
             files[name] = _scan(application.agent, name.removeprefix("_file."))
             application.uploaded.add(name)
-        if "seen" in form.fields:
+        typed |= {name: reason for name, reason in application.reasons.items() if name in form.fields}
+        if "seen" in form.fields and not application.reasons:
             typed["seen"] = form.fields["seen"]
         if any(name == "wish" for name, _, _ in form.buttons):
             typed["wish"] = "submit"
@@ -279,7 +286,10 @@ class Client(Channel):
         form = {name: value for name, value in _form(journey, agent).items() if name not in known}
         draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
         for document in item.documents:
-            api.upload(f"/drafts/{draft}", document, _scan(agent, document))
+            if journey.combination.service.lacks_documents:
+                api.send(f"/drafts/{draft}/documents", {"absent": {document: ABSENCE}}, "PATCH")
+            else:
+                api.upload(f"/drafts/{draft}", document, _scan(agent, document))
         return str(api.send(f"/drafts/{draft}/submission")["number"])
 
     def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:

@@ -13,7 +13,7 @@ from pypdf import PdfReader
 
 from onehall.contracts import topology
 from tests.journeys.browser import Browser, DeadEnd, Page, translate
-from tests.journeys.catalogue import ID_CARD
+from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.channels import COUNTER, WEB, Pages
 from tests.journeys.city import City
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
@@ -114,6 +114,13 @@ def a_line_of_licences_has_at_most_one_valid_result(journey: Journey) -> None:
     last_days = {certificate["valid_until"] for certificate in certificates}
     journey.record("identity.line-last-day", len(last_days) == 1, last_days)
     journey.record("identity.line-holder", journey.applicant.name in str(results[-1]), results[-1])
+
+
+@after("file")
+def staff_read_why_a_document_is_absent(journey: Journey) -> None:
+    if journey.combination.service.lacks_documents:
+        page = journey.city.desk.open(f"/cases/{journey.number}")
+        journey.record("documents.absent", ABSENCE in page.text, page)
 
 
 # 2. Access: the entitled can list and open the case and its parts, and nobody else can do either.
