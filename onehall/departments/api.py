@@ -130,6 +130,8 @@ class ItemDocument(TypedDict):
     """the office's form to fill in"""
     sample: NotRequired[FormFile | None]
     """a filled-in example of the form"""
+    may_be_absent: NotRequired[bool | None]
+    """whether applicants may say why they do not have it, and file without it"""
     is_own_id: NotRequired[bool | None]
     """whether it is the applicant's own ID card, which an account of level 3 need not send"""
     holder: NotRequired[Literal["applicant", "agent", "representative", "spouse", "other"] | None]
@@ -1135,6 +1137,10 @@ class Documents(TypedDict):
     """documents that the applicant can still declare while the case is open"""
     seen: list[str]
     """documents whose originals staff have seen, so that no file is needed"""
+    may_be_absent: NotRequired[list[str] | None]
+    """documents for which a draft takes a reason instead of a file"""
+    absent: NotRequired[dict[str, str] | None]
+    """why the applicant does not have documents, by their codes. Staff can still request them"""
     waived: NotRequired[list[str] | None]
     """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
     fetched: list[str]

@@ -99,7 +99,8 @@ def save_position(session: Session, position: int) -> None:
 
 
 def load_decision_times(session: Session, numbers: Sequence[str]) -> dict[str, datetime]:
-    return dict(session.execute(_DECIDED_AT, {"numbers": numbers, "events": list(DECISIONS)}).tuples().all())
+    rows = session.execute(_DECIDED_AT, {"numbers": numbers, "events": list(DECISIONS)})
+    return {row.number: row.max for row in rows}
 
 
 def load_arrivals(session: Session, numbers: Sequence[str]) -> defaultdict[tuple[str, str], set[Outcome]]:
