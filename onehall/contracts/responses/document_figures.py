@@ -8,6 +8,7 @@ class DocumentCounts(TypedDict):
 
     needed: int | None
     spared: int | None
+    reused: int | None
     declared: int | None
 
 

@@ -15,6 +15,7 @@ _TOTALS: Final = text(
     """
     SELECT month, department, sum(count) AS needed,
         sum(count) FILTER (WHERE outcome = 'spared') AS spared,
+        sum(count) FILTER (WHERE outcome = 'reused') AS reused,
         sum(count) FILTER (WHERE outcome = 'declared') AS declared
     FROM document_figures
     WHERE month BETWEEN to_date(:since, 'YYYY-MM') AND to_date(:until, 'YYYY-MM')
@@ -49,5 +50,6 @@ def _counts(row: Row[Any], hiding: Suppression) -> DocumentCounts:
     return {
         "needed": hiding.shown(row.needed or 0),
         "spared": hiding.shown(row.spared or 0),
+        "reused": hiding.shown(row.reused or 0),
         "declared": hiding.shown(row.declared or 0),
     }

@@ -26,6 +26,7 @@ class Outcome(StrEnum):
     """Where several apply, the first counts: a document that was uploaded after all has not been spared."""
 
     BROUGHT = "brought"
+    REUSED = "reused"
     SPARED = "spared"
     DECLARED = "declared"
     ABSENT = "absent"
@@ -51,12 +52,13 @@ _MOVE: Final = text(
 _DECIDED_AT: Final = text(
     "SELECT number, max(at) FROM case_history WHERE number = ANY (:numbers) AND event = ANY (:events) GROUP BY number"
 )
+_OF_FILE: Final = "CASE WHEN is_reused THEN 'reused' ELSE 'brought' END"
 _ARRIVALS: Final = text(
     f"""
     WITH asked AS (SELECT number, joint, decision FROM cases WHERE number = ANY (:numbers))
-    SELECT number, document, 'brought' FROM asked JOIN attachments AS file USING (number)
+    SELECT number, document, {_OF_FILE} FROM asked JOIN attachments AS file USING (number)
     WHERE file.joint IS NULL AND status = ANY (:handed_in) AND NOT {is_unsent("file")}
-    UNION SELECT asked.number, code_in_part(asked.number, document), 'brought'
+    UNION SELECT asked.number, code_in_part(asked.number, document), {_OF_FILE}
     FROM asked JOIN attachments AS file USING (joint) WHERE status = ANY (:handed_in) AND NOT {is_unsent("file")}
     UNION SELECT number, jsonb_array_elements_text(details -> 'seen'), 'brought'
     FROM asked JOIN case_history AS entry USING (number) WHERE details ? 'seen' AND NOT {is_undone("entry")}

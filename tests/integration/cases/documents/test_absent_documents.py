@@ -145,7 +145,7 @@ def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
     for action in ("approve", "approve", "approve", "refuse"):
         number, document = city.file_without("shop", COMPANY)
         city.call(OFFICER, "act_on_case", number, "accept", details={"seen": ["licence"] * (action == "refuse")})
-        city.call(OFFICER, "act_on_case", number, action, note="已核实")
+        decided = city.call(OFFICER, "act_on_case", number, action, note="已核实")
     city.file_without("shop", COMPANY)
 
     figures = city.count_documents()
@@ -164,7 +164,7 @@ def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
     assert list(city.call(OFFICER, "get_item_draft", "shop")["source"]["documents"]) == ["licence", "plan"]
     assert len(city.call(ANN, "get_item", "shop")["documents"]) == 3
 
-    city.call(OFFICER, "act_on_case", number, "reopen", note="误操作")
+    city.call(OFFICER, "act_on_case", number, "reopen", note="误操作", versions=[decided["sequence"]])
     assert city.count_documents()["total"]["needed"] == 6
 
 
