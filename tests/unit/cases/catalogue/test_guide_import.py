@@ -97,8 +97,8 @@ def test_materials_in_one_cell(cell, names):
 
 def test_materials_in_several_columns():
     assert documents_of(source_of({"材料1": "申请表", "材料2": "", "材料3": "照片"})) == [
-        {"name": "申请表"},
-        {"name": "照片"},
+        {"name": "申请表", "may_be_absent": True},
+        {"name": "照片", "may_be_absent": True},
     ]
 
 
@@ -125,7 +125,7 @@ def test_a_row_of_placeholders_or_an_error_page_does_not_refuse_the_list():
 
 def test_a_line_break_splits_no_material_of_a_list_with_a_row_for_each():
     content = listed({"材料名称": "申请表"}, {"材料名称": "照片"}, {"事项名称": "犬只年检", "材料名称": "免疫\n证明"})
-    assert documents_of(read(content).sources[1]) == [{"name": "免疫 证明"}]
+    assert documents_of(read(content).sources[1]) == [{"name": "免疫 证明", "may_be_absent": True}]
 
 
 def test_subheadings_and_totals_are_no_services():
@@ -137,7 +137,7 @@ def test_subheadings_and_totals_are_no_services():
 
 def test_no_material_is_lost_beyond_the_limit():
     documents = documents_of(source_of(*({"材料名称": f"图纸{number}"} for number in range(52))))
-    assert documents[49:] == [{"name": "其余材料", "hint": "图纸49；图纸50；图纸51"}]
+    assert documents[49:] == [{"name": "其余材料", "may_be_absent": True, "hint": "图纸49；图纸50；图纸51"}]
 
 
 BY_SITUATION = [{"name": "申请表"}, {"name": "免疫证明", "if": {"situation": [f"s-{fingerprint('新办')}"]}}]
@@ -168,7 +168,8 @@ def test_merged_cells_with_situations(save):
         ["", "", "情形2：补办", "申请表"],
     ]
     (source,) = read(save(table), region="吉林省").sources
-    assert (source["region"], documents_of(source)) == ("220000", BY_SITUATION)
+    guessed = [document | {"may_be_absent": True} for document in BY_SITUATION]
+    assert (source["region"], documents_of(source)) == ("220000", guessed)
 
 
 def test_a_header_of_two_rows():
@@ -374,7 +375,7 @@ def test_ditto_means_the_cell_above():
     sources = read(text_of(table)).sources
     found = [(each["department"], each["region"], each["guide"]) for each in sources]
     assert found == [("civil-affairs", "511602", {"place": "二楼"})] * 3
-    assert documents_of(sources[2]) == [{"name": "身份证"}]
+    assert documents_of(sources[2]) == [{"name": "身份证", "may_be_absent": True}]
 
 
 def test_a_material_that_is_a_conditional_sentence_is_optional():
