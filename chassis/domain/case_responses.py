@@ -234,6 +234,7 @@ class StepRecordView(TypedDict):
     removable: list[str]
     may_change: bool
     is_incomplete: bool
+    has_passed: NotRequired[bool | None]
     answers_since: NotRequired[AnswersSince | None]
 
 
@@ -250,6 +251,8 @@ class StepsView(TypedDict):
     current: str
     is_awaited: bool
     of_applicant: list[str]
+    then_awaited: NotRequired[str]
+    skipped: NotRequired[list[str]]
     records: NotRequired[list[StepRecordView]]
     is_too_early: NotRequired[bool]
     is_barred: NotRequired[bool]

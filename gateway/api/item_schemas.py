@@ -102,6 +102,11 @@ class ItemStep(BaseModel):
     another_officer: bool | None = Field(
         default=None, description="who has ended the previous step cannot end this one"
     )
+    only_if: dict[str, list[Any]] | None = Field(default=None, description="cases with other answers skip this step")
+    only_within: dict[str, dict[str, str]] | None = Field(default=None, description="the same for ranges")
+    not_passed: dict[str, Any] | None = Field(
+        default=None, description="the condition under which its record means that the case has not passed"
+    )
     form: dict[str, Any] | None = Field(default=None, description="the JSON Schema of what staff record in this step")
     files: dict[str, Any] | None = Field(default=None, description="what is uploaded in it: `name`, `hint`, `optional`")
 

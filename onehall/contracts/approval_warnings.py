@@ -19,10 +19,12 @@ REPEAT: Final = "repeat"
 """Followed by the number of another case with the same answers that count only once."""
 HOLDS_LICENCE: Final = "holds-licence"
 """Followed by the number of the applicant's licence of the same type, which the approval leaves valid."""
+NOT_PASSED: Final = "not-passed"
+"""The latest record of a step says that the case has not passed it."""
 DEREGISTERED: Final = "deregistered"
 """The company that applies, or that the applicant has stated, is deregistered."""
 STATED_COMPANY: Final = "stated-company"
 """The applicant is no member of the company that they have stated."""
 
 REASON: Final = "confirmed_reason"
-NEED_REASON: Final = frozenset((DEREGISTERED, STATED_COMPANY))
+NEED_REASON: Final = frozenset((NOT_PASSED, DEREGISTERED, STATED_COMPANY))

@@ -175,6 +175,12 @@ class ItemStep(TypedDict):
     """the fewest days for this step, in the item's unit"""
     another_officer: NotRequired[bool | None]
     """who has ended the previous step cannot end this one"""
+    only_if: NotRequired[dict[str, list[Any]] | None]
+    """cases with other answers skip this step"""
+    only_within: NotRequired[dict[str, dict[str, str]] | None]
+    """the same for ranges"""
+    not_passed: NotRequired[dict[str, Any] | None]
+    """the condition under which its record means that the case has not passed"""
     form: NotRequired[dict[str, Any] | None]
     """the JSON Schema of what staff record in this step"""
     files: NotRequired[dict[str, Any] | None]
@@ -786,8 +792,8 @@ class CaseAction(TypedDict):
     the applicant for the photo that the certificate shows"""
     note: NotRequired[str | None]
     """the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`, `transfer`,
-    `return_papers`, `return_to_step` and `reopen`, with `request_correction` without `missing`, and with
-    `suspend` without `appointment`"""
+    `return_papers`, `return_to_step`, `take_back` and `reopen`, with `request_correction` without `missing`,
+    and with `suspend` without `appointment`"""
     form: NotRequired[dict[str, Any] | None]
     missing: NotRequired[list[MissingThing] | None]
     """with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A second
@@ -826,7 +832,7 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
     `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved"""
     confirmed_reason: NotRequired[str | None]
-    """needed to confirm `deregistered` or `stated-company`. It is saved as an internal note"""
+    """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note"""
     on_paper: NotRequired[bool | None]
     """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]
@@ -952,6 +958,8 @@ class StepRecord(TypedDict):
     files: list[File]
     answers_since: NotRequired[AnswersSince | None]
     """null while the record is empty"""
+    has_passed: NotRequired[bool | None]
+    """null unless the step has `not_passed` and a record"""
     may_change: bool
     is_incomplete: bool
     """the case is in this step, which cannot end yet for lack of these"""
@@ -1266,7 +1274,7 @@ class EventFilter(TypedDict):
     case.evidence-requested, case.evidence-answered, case.evidence-overdue, case.evidence-used,
     case.form-corrected, case.declared, case.declaration-checked, case.declaration-overdue,
     evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused, question.asked,
-    question.answered, step.returned, case.rectification-opened, case.rectification-verified,
+    question.answered, step.returned, step.changed, case.rectification-opened, case.rectification-verified,
     case.rectification-answered, case.rectification-settled, case.rectification-appealed,
     case.rectification-disputed, case.rectification-returned, case.rectification-closed"""
     departments: NotRequired[list[str]]

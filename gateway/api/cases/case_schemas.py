@@ -118,7 +118,8 @@ class CaseAction(Body):
     note: Note | None = Field(
         default=None,
         description="the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`,"
-        " `transfer`, `return_papers`, `return_to_step` and `reopen`, with `request_correction` without `missing`,"
+        " `transfer`, `return_papers`, `return_to_step`, `take_back` and `reopen`,"
+        " with `request_correction` without `missing`,"
         " and with `suspend` without `appointment`",
     )
     form: Form | None = None
@@ -187,7 +188,7 @@ class CaseAction(Body):
     )
     confirmed_reason: Note | None = Field(
         default=None,
-        description="needed to confirm `deregistered` or `stated-company`. It is saved as an internal note",
+        description="needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note",
     )
     on_paper: bool | None = Field(
         default=None,

@@ -50,6 +50,7 @@ class StepRecord(BaseModel):
     author_name: str | None = Field(description="the colleague's name, if it is somebody of your own department")
     files: list[File]
     answers_since: AnswersSince | None = Field(default=None, description="null while the record is empty")
+    has_passed: bool | None = Field(default=None, description="null unless the step has `not_passed` and a record")
     may_change: bool
     is_incomplete: bool = Field(description="the case is in this step, which cannot end yet for lack of these")
 

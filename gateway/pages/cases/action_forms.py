@@ -40,7 +40,7 @@ PLAIN: Final = (
 
 WITH_FIELDS: Final = (
     *("accept_provisionally", "finish_step", "return_to_step", "suspend", "deliver", "assign", "delegate"),
-    *("transfer", "pass_on", "return_papers"),
+    *("transfer", "pass_on", "return_papers", "take_back"),
 )
 _MISSING: Final = ("request_correction", "accept_provisionally")
 _THINGS: Final = {"document": "missing", "field": "missing_field", "text": "missing_text"}

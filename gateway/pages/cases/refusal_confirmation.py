@@ -26,6 +26,7 @@ EVENTS: Final = {
     "accept": "case.accepted",
     "finish_step": "case.step-finished",
     "return_to_step": "step.returned",
+    "take_back": "case.handed-back",
     "resume": "case.resumed",
     "request_correction": "case.correction-requested",
     "ask_for_photo": "case.photo-requested",

@@ -154,6 +154,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "current_step": workflow_steps.current_of(file, page.translate),
         "finished_in": partial(workflow_steps.finished_in, file, page.translate),
         "returned_to": partial(workflow_steps.returned_to, file, page.translate),
+        "skipped_in": partial(workflow_steps.list_skipped, file, page.translate),
         "step_return": workflow_steps.find_return(file),
         "changes": answer_changes.describe_changes(file, page.translate),
         "notes": file["notes"],

@@ -12,7 +12,7 @@ from gateway.pages.documents.attachments import OPEN
 
 FINISHED: Final = "case.step-finished"
 _RETURNED: Final = "step.returned"
-_ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED, _RETURNED)
+_ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED, _RETURNED, "step.changed")
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +23,8 @@ class CurrentStep:
     is_awaited: bool
     files_name: str = ""
     is_visit: bool = False
+    then_awaited: str = ""
+    """The name of the next step, if that is the applicant's."""
 
 
 def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
@@ -33,8 +35,9 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
         each["files"] for each in file["item"].get("steps", ()) if "files" in each and each["code"] == _current(file)
     )
     files_name = next((translate.pick(each["name"]) for each in asked), "")
+    then_awaited = _name_of(file.get("steps", {}).get("then_awaited"), file, translate)
     return (
-        CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)))
+        CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)), then_awaited)
         if name and file["case"]["status"] in OPEN
         else None
     )
@@ -52,6 +55,10 @@ def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> st
 def returned_to(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
     """Return the name of the step to which this entry has returned the case, or an empty string."""
     return _name_of(entry["details"]["next_step"], file, translate) if entry["event"] == _RETURNED else ""
+
+
+def list_skipped(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> list[str]:
+    return [_name_of(code, file, translate) for code in (entry.get("details") or {}).get("skipped", ())]
 
 
 def find_return(file: CaseFile) -> HistoryEntry | None:
@@ -83,7 +90,9 @@ def steps_of(file: CaseFile, translate: Catalogue) -> list[dict[str, Any]]:
 
 def _is_aside(step: dict[str, Any], file: CaseFile) -> bool:
     """Return whether the page leaves out a step of the procedure because most cases never reach it. This is a
-    correction, or an end without an approval."""
+    correction, or an end without an approval. So is a step that this case's answers do not call for."""
+    if step["code"] in file.get("steps", {}).get("skipped", ()):
+        return bool(step["code"] != _current(file))
     usual = (file["item"]["steps"][0]["code"], *file.get("steps", {}).get("of_applicant", ()))
     is_end = not step.get("next")
     return (step["role"] == "applicant" and step["code"] not in usual) or (is_end and step["role"] != "platform")

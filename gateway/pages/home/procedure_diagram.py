@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from gateway.i18n import Catalogue
+from onehall.contracts.questions import Condition
 
 WIDTH: Final = 340
 GAP: Final = 36
@@ -136,7 +137,10 @@ def _step(described: Mapping[str, Any], item: Mapping[str, Any], translate: Cata
     limit = _limit(days, item.get("day_unit", "working"), translate)
     known = {each["code"] for each in item["steps"]}
     following = [code for code in described["next"] if code in known and code != described["code"]]
-    return Step(described["code"], translate.pick(described["name"]), role, role == "applicant", who, limit, following)
+    name = translate.pick(described["name"])
+    if Condition.of_entry(described):
+        name = translate("step.if-needed", step=name)
+    return Step(described["code"], name, role, role == "applicant", who, limit, following)
 
 
 def _rows(steps: list[Step]) -> tuple[list[list[Step]], set[tuple[str, str]]]:

@@ -49,8 +49,12 @@ def choices_of(question: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def dependents(part: Any, codes: set[str], path: Path = ()) -> Iterator[tuple[Path, str]]:
-    """Yield path and name of each section, question and document that tests these questions, or computes with them."""
-    if not isinstance(part, dict) or path[:1] not in ((), ("asks",), ("documents",), ("result",)):
+    """Yield path and name of each section, question, document and step that tests or computes with these questions."""
+    if path == ("steps",) and isinstance(part, list):
+        for index, step in enumerate(part):
+            for at, name in dependents(step, codes, (*path, index)):
+                yield at, name or chinese(step.get("name"))
+    if not isinstance(part, dict) or path[:1] not in ((), ("asks",), ("documents",), ("result",), ("steps",)):
         return
     operands = (
         str(each).partition(".")[0] for key in OPERATIONS if isinstance(part.get(key), list) for each in part[key]

@@ -154,7 +154,7 @@ class _Words:
             for name in section["fields"]:
                 outline["form"][name]["section"] = section["title"]
         outline["documents"] = _Entries({each.code: self._document(each, form) for each in form.documents})
-        outline["steps"] = _Entries({each["code"]: self._with_form(each, "form") for each in item.get("steps", ())})
+        outline["steps"] = _Entries({each["code"]: self._step(each, form) for each in item.get("steps", ())})
         outline["result"] = self._with_form(item.get("result", {}), "granted") | {"code": _certificate_of(item)}
         outline["result"]["shape"] = outline["result"].pop("form", None)
         papers = item.get("papers", {})
@@ -173,6 +173,13 @@ class _Words:
             amount = "" if is_stated else f" (¥{fee['amount']})"
             outline |= {"fee": {tag: text + amount for tag, text in fee["text"].items()}, "per": fee.get("per")}
         return outline
+
+    def _step(self, step: Description, form: Form) -> dict[str, Any]:
+        record = Form(questions_of(step.get("form", {})))
+        return self._with_form(_without(step, *_OF_CONDITION), "form") | {
+            "if": self._condition(Condition.of_entry(step), form),
+            "not_passed": self._condition(Condition.of_entry(step.get("not_passed", {})), record),
+        }
 
     def _with_form(self, part: Description, key: str) -> dict[str, Any]:
         questions = questions_of(part.get(key, {}))

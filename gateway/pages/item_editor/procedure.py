@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from copy import deepcopy
 from functools import partial
 from typing import Any, Final
 
 from gateway import city
-from gateway.pages.item_editor import paste_parser, router_factory
+from gateway.pages.item_editor import conditions, paste_parser, router_factory
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
     answers,
@@ -20,6 +21,21 @@ from gateway.pages.item_editor.item_fields import (
 from gateway.pages.item_editor.questions import question_list
 
 _DECISION: Final = {"zh-Hans": "审核", "en": "Review and decision"}
+_FEE_STEPS: Final[list[dict[str, Any]]] = [
+    {"name": {"zh-Hans": "核定费用", "en": "Work out the fee"}},
+    {
+        "name": {"zh-Hans": "缴费", "en": "Pay the fee"},
+        "by": "applicant",
+        "files": {
+            "name": {"zh-Hans": "缴费凭证", "en": "Receipt"},
+            "hint": {
+                "zh-Hans": "请按办理部门告知的金额和缴款码缴费，再上传凭证。",
+                "en": "Pay with the amount and the pay code that the office has given you. Then upload the receipt.",
+            },
+        },
+    },
+]
+"""An officer's step comes first, because the note that ends it brings the applicant the pay code."""
 
 
 def cards(e: Editing) -> list[Card]:
@@ -62,7 +78,7 @@ def _steps(e: Editing) -> Card:
         ("steps",),
         usual,
         [_step(e, index) for index in indexes],
-        [adding],
+        [adding, Action("fee", t("step.editor-add-fee"), partial(_add_fee_steps, e))],
         t("item-card.steps-hint"),
         kept=e.rest(("usual_steps",), ("accept", "issue")),
     )
@@ -83,13 +99,36 @@ def _step(e: Editing, index: int) -> Card:
         field(e, "min_days", "number", at),
         field(e, "files.name", "text", at, write=write_files),
         field(e, "another_officer", "flag", at),
-        field(e, "department", "select", at, options={"": "–"} | departments, is_rare=True),
+        field(e, "department", "select", at, options={"": "–"} | departments),
+        *_conditions_of_step(e, index),
     ]
-    kept = e.rest(at, ["code", "asks", *(str(each.path[2]) for each in fields)]) | e.rest((*at, "files"), ["name"])
+    if e.get((*at, "files")):
+        fields.append(field(e, "files.hint", "text", at, is_rare=by != "applicant"))
+    kept = e.rest(at, ["code", "asks", "not_passed", *(str(each.path[2]) for each in fields)]) | e.rest(
+        (*at, "files"), ["name", "hint"]
+    )
     has_record = by != "applicant" or e.get((*at, "asks"))
     record = [question_list(e, f"{card}-record", e.t("item-card.record"), (*at, "asks"))] if has_record else []
     tags = [roles.get(by, ""), e.t("item-card.decides") if index == _index_of_decision(e) else ""]
+    tags.append(conditions.in_words(e, at, conditions.all_questions(e)))
     return e.entry(card, chinese(e.get((*at, "name"))), at, fields=fields, cards=record, tags=tags, kept=kept)
+
+
+def _conditions_of_step(e: Editing, index: int) -> Iterator[Field]:
+    at = ("steps", index)
+    if index != _index_of_decision(e) or e.get((*at, "if")):
+        yield from conditions.fields(e, at, conditions.all_questions(e), e.t("step.editor-if"))
+    record = conditions.questions_at(e, (*at, "asks"))
+    has_test = e.get((*at, "not_passed", "if"))
+    if not (record or has_test):
+        return
+    for control in conditions.fields(e, (*at, "not_passed"), record, e.t("step.editor-not-passed")):
+        if has_test:
+            control.label = e.t("step.editor-not-passed-test", test=control.label)
+        else:
+            control.options = {**control.options, "": "–"}
+            control.hint = e.t("step.editor-not-passed-hint")
+        yield control
 
 
 def _step_of_graph(e: Editing, index: int) -> Card:
@@ -108,12 +147,20 @@ def _index_of_decision(e: Editing) -> int | None:
 
 
 def _add_steps(e: Editing, text: str) -> str:
-    """New steps come before the decision. Otherwise adding a site visit would make that the step which decides."""
     if not (names := paste_parser.lines_of(text)):
         raise Refused(e.t("item-card.nothing-typed"))
+    return _insert_steps(e, [{"name": name} for name in names])
+
+
+def _add_fee_steps(e: Editing, _text: str) -> str:
+    return _insert_steps(e, deepcopy(_FEE_STEPS))
+
+
+def _insert_steps(e: Editing, steps: list[dict[str, Any]]) -> str:
+    """New steps come before the decision. Otherwise adding a site visit would make that the step which decides."""
     earlier = list(e.get(("steps",), ()))
     decision = {"name": _DECISION} if _index_of_decision(e) is None else earlier.pop()
-    e.put(("steps",), [*earlier, *({"code": e.new_code("step-"), "name": name} for name in names), decision])
+    e.put(("steps",), [*earlier, *({"code": e.new_code("step-"), **step} for step in steps), decision])
     return f"step-{len(earlier)}"
 
 

@@ -32,6 +32,17 @@ class StepReturned(CaseEvent):
     next_step: str
 
 
+@dataclass(frozen=True, slots=True)
+class StepChanged(CaseEvent):
+    """Corrected answers took the case from `step`, which is not done, to `next_step`: back to a step that it now needs,
+    or on from one that it no longer needs. It is subscribed to and followed like `step.returned`."""
+
+    type = "step.changed"
+
+    step: str
+    next_step: str
+
+
 class CaseAssigned(CaseEvent):
     """An officer of the department that handles the case now works on it."""
 

@@ -29,6 +29,11 @@ class Condition:
     def of_field(cls, schema: Mapping[str, Any]) -> Condition:
         return cls(schema.get("x-show-if", {}), schema.get("x-show-within", {}))
 
+    @classmethod
+    def of_entry(cls, entry: Mapping[str, Any]) -> Condition:
+        """Read the condition of a step, or of what fails it."""
+        return cls(entry.get("only_if", {}), entry.get("only_within", {}))
+
     def __bool__(self) -> bool:
         return bool(self.one_of or self.within)
 

@@ -9,6 +9,7 @@ from typing import Any
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     NEGATIVE,
+    NOT_PASSED,
     NOT_RECORDED,
     OTHER_PERSON,
     POINTER,
@@ -21,6 +22,7 @@ from onehall.contracts.approval_warnings import (
 )
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
@@ -47,12 +49,13 @@ def require_confirmed(
     approval: licences.Approval,
 ) -> Change:
     """Return the approval with the confirmations that its history keeps. Raise `InvalidInput` with each warning that
-    is not `confirmed`. API clients that send no list approve without any."""
-    confirmed = sent.confirmed
-    if confirmed is None:
+    is not `confirmed`. API clients that send no list approve without any, unless a step was not passed."""
+    not_passed = list_not_passed(tx, change.case, item.procedure)
+    if sent.confirmed is None and not not_passed:
         return change
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
+    confirmed = sent.confirmed or ()
     identity = list(_identity_warnings(tx, item, change.case))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
@@ -61,16 +64,19 @@ def require_confirmed(
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(tx, change.case, item)]
     warnings += licences.list_warnings(tx, approval, item, change.case)
+    if not_passed:
+        warnings.insert(0, NOT_PASSED)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
     details = dict(change.details)
     if identity:
         details["unverified"] = "confirmed"
-    if company:
+    if company or not_passed:
         if sent.confirmed_reason is None:
             raise InvalidInput([Fault(pointer=f"/{REASON}", rule="required", value=True)])
         notes.save_note(tx, change.case.number, sent.confirmed_reason)
+    if company:
         details["company"] = "confirmed"
     if limits:
         details["unknown_limit"] = "confirmed"

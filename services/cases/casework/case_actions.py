@@ -22,6 +22,7 @@ from services.cases.core.handling import (
     applicant_step_reminders,
     applicant_version_conflicts,
     assignable_officers,
+    conditional_steps,
     deadline_timers,
     staff_departure,
     staff_notifications,
@@ -88,7 +89,8 @@ def act_on_case(
     answers = _answers_with_rows(
         tx, item, case, form if action in states.ACTIONS and states.ACTIONS[action].brings_form else None
     )
-    needs_history = step_returns.needs_history(case, item.procedure, action)
+    procedure = conditional_steps.load_procedure(tx, item, case)
+    needs_history = step_returns.needs_history(case, procedure, action)
     try:
         change = actions.act(
             case,
@@ -99,7 +101,7 @@ def act_on_case(
             details=parsed,
             named=outstanding_requests.load_requestable(tx.session, case) if action == "request_correction" else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
-            procedure=requested_rows.with_cells(item.procedure, item.form, answers),
+            procedure=requested_rows.with_cells(procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
             history=store.load_history(tx.session, number) if needs_history else (),
@@ -115,7 +117,7 @@ def act_on_case(
         granted = require_granted(tx, case, approval.item, parsed) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
         named = outstanding_requests.load_requestable(tx.session, case)
-        allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
+        allowed = result_queries.allowed_actions(tx, case, procedure, named)
         raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
@@ -131,7 +133,10 @@ def act_on_case(
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer, approval))
-    return {**case_view(change.case, tx.catalogue), **assignable_officers.assignment_for_system(change.case, tx.actor)}
+    moved = change.case
+    if moved.status != case.status:
+        moved = conditional_steps.follow_answers(tx, item, moved)
+    return {**case_view(moved, tx.catalogue), **assignable_officers.assignment_for_system(moved, tx.actor)}
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
@@ -170,8 +175,8 @@ def _require_known(
     case = change.case
     if action == "claim":
         staff_departure.require_at_work(tx)
-    # Version skew with 0.5: its services cannot read the event, and would ask the applicant to pay again.
-    if action == states.RETURN and not feature_gates.is_finished(tx.session, "0.6.0"):
+    # Version skew with 0.5: its services know neither action, and would ask the applicant to pay again.
+    if action in (states.RETURN, states.TAKE_BACK) and not feature_gates.is_finished(tx.session, "0.6.0"):
         raise InvalidInput([validation.field_error("/action", "returnAfterUpgrade", True)])
     if action == "withdraw":
         withdrawal.require_untouched(tx, case)

@@ -72,6 +72,7 @@ from services.cases.rules.workflow import (
     requested_rows,
     roles,
     states,
+    step_conditions,
     step_rules,
 )
 from services.cases.rules.workflow.action_context import Missing
@@ -193,7 +194,8 @@ def file_of(
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
     asked, named = correction_history.requests_in(rows), correction_history.requestable_again(rows)
-    actions = result_queries.allowed_actions(tx, case, item.procedure, named)
+    procedure = step_conditions.resolve(item.procedure, item.form, form)
+    actions = result_queries.allowed_actions(tx, case, procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
     case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]
@@ -230,7 +232,7 @@ def file_of(
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
         "questions": thread_of(tx.actor, case, history, files),
-        "steps": _steps(tx, case, item.procedure, attached, rows),
+        "steps": _steps(tx, case, procedure, attached, rows),
         **_for_staff(tx, found, item, actions, names, language),
     }
     if case_opinions:
@@ -279,6 +281,11 @@ def _steps(
         "is_awaited": procedure.awaited(case.step, case.status) is not None,
         "of_applicant": [step.code for step in procedure.steps.values() if procedure.waits(step)],
     }
+    following = procedure.usual_after(procedure.step(case.step, case.status))
+    if following and procedure.waits(following):
+        view["then_awaited"] = following.code
+    if procedure.skipped:
+        view["skipped"] = sorted(procedure.skipped)
     if procedure.has_step_rules:
         is_open = case.status in states.OPEN
         view["records"] = records_for(tx, case, procedure, attached, history)
@@ -389,8 +396,9 @@ def _for_staff(
             "unanswered": [],
             "decisions": [],
         }
+    procedure = step_conditions.resolve(item.procedure, item.form, form)
     choices = workflow_actions.choices(
-        case, requested_rows.with_cells(item.procedure, item.form, found.form if item.form.groups else {})
+        case, requested_rows.with_cells(procedure, item.form, found.form if item.form.groups else {})
     )
     colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
     colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
@@ -412,7 +420,7 @@ def _for_staff(
         "decisions": [
             name
             for name in one_step_decision_path.DECISIONS
-            if one_step_decision_path.actions_to(name, tx.actor, case, item.procedure)
+            if one_step_decision_path.actions_to(name, tx.actor, case, procedure)
         ],
     }
 

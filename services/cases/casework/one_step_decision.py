@@ -8,7 +8,7 @@ from chassis.domain.case_responses import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import store
-from services.cases.core.handling import assignable_officers, deadline_timers, idempotency
+from services.cases.core.handling import assignable_officers, conditional_steps, deadline_timers, idempotency
 from services.cases.core.handling.staff_version_conflicts import reporting_changes
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements import outstanding_requests
@@ -101,7 +101,7 @@ def decide_at_once(
     with the acceptance, except those `_OF_DECISION`.
     """
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
-    procedure = tx.item(case.item, case.item_version).procedure
+    procedure = conditional_steps.load_procedure(tx, tx.item(case.item, case.item_version), case)
     parts = require_person(tx.actor, case, one_step_decision_path.DECISIONS[name])
     steps = one_step_decision_path.actions_to(name, tx.actor, case, procedure)
     require_version(case, steps[0] if steps else one_step_decision_path.DECISIONS[name], versions)

@@ -46,6 +46,7 @@ NEW_KEYS: Final = {
     "0.6.0": NewKeys(
         of_item=(
             *("handling", "agents", "guide.audience", "steps.in_person"),
+            *("steps.only_if", "steps.only_within", "steps.not_passed"),
             "documents.holder",
             "documents.may_be_absent",
             "result.effect",

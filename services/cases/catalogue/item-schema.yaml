@@ -223,6 +223,16 @@ properties:
         min_days: {type: integer, minimum: 1, maximum: 366}
         # whoever has ended the previous step of staff cannot end this one
         another_officer: {type: boolean}
+        # cases with other answers skip it
+        only_if: {$ref: "#/$defs/one_of"}
+        only_within: {$ref: "#/$defs/within"}
+        # with these answers in its record, an approval needs a reason
+        not_passed:
+          type: object
+          additionalProperties: false
+          properties:
+            only_if: {$ref: "#/$defs/one_of"}
+            only_within: {$ref: "#/$defs/within"}
         # what staff fill in before they complete it
         form:
           type: object

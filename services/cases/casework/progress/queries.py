@@ -103,6 +103,8 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     named = list_masked_names(tx, cases)
     helpers = store.list_helpers(tx.session, [case.number for case in cases])
     own = contact_details.load(tx, cases)
+    conditional = [case.number for case in cases if tx.item(case.item, case.item_version).procedure.has_conditions]
+    forms = case_store.load_forms(tx.session, conditional) if conditional else {}
     return {
         case.number: status_view(
             tx.catalogue,
@@ -112,6 +114,7 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
             ends.get(case.number),
             answer_day(case, tx.calendars.of(case.region), tx.now),
             appointments.get(case.number),
+            forms.get(case.number),
         )
         # nobody is asked to collect a certificate that another one has replaced
         | ({"delivery": []} if case.number in replaced else {})

@@ -14,13 +14,14 @@ from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.views import time_view
+from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
 from services.cases.rules.workflow.states import AWAITING, ENDED
 from services.cases.rules.workflow.tasks import list_tasks
 
 MAX_ENTRIES: Final = 100
-_OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated", "step.returned"))
+_OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated", "step.returned", "step.changed"))
 """Entries that the progress leaves out, because they only say who works on the case, in which step, and who was
 notified."""
 
@@ -93,6 +94,7 @@ def status_view(
     valid_until: date | None,
     answer_on: date | None,
     appointment: Mapping[str, str] | None = None,
+    answers: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Return the facts that a message about the case needs: its state, what has to be done, and by when.
 
@@ -101,7 +103,7 @@ def status_view(
     that the office wrote for the applicant. `step` names the step that they have to confirm now, and `later_step` one
     that is still to come. Messages to staff are only sent while `assignee` or `handled_by` still has the case.
     """
-    later = item.procedure.awaited_later(case.step, case.status)
+    later = step_conditions.resolve(item.procedure, item.form, answers or {}).awaited_later(case.step, case.status)
     return {
         "status": case.status,
         "decision": case.decision,

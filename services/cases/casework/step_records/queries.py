@@ -13,7 +13,7 @@ from services.cases.core.views import time_view
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import HANDED_IN, UPLOADING, Attachment
 from services.cases.documents.attachments.views import attachment_view
-from services.cases.rules.workflow import answer_changes, states
+from services.cases.rules.workflow import answer_changes, states, step_rules
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 
@@ -51,6 +51,7 @@ def records_for(
             "files": [attachment_view(each) for each in own],
             "removable": [each.id for each in own if key in changeable and step_files.may_remove(tx.actor, step, each)],
             "answers_since": answer_changes.compare_since(history, made_at) if made_at else None,
+            "has_passed": step_rules.has_passed(step, record.answers if record else None),
             "may_change": key in changeable,
             "is_incomplete": key in current and (lacks_files or bool(step.form and not record)),
         }
@@ -60,3 +61,14 @@ def records_for(
         for key in sorted({*saved, *files, *current, *changeable})
         if (step := procedure.steps[key[1]]).has_record and step_files.may_read(tx.actor, case, step)
     ]
+
+
+def list_not_passed(tx: Transaction, case: Case, procedure: Procedure) -> list[str]:
+    """Return the steps whose latest record says "not passed", or cannot be read. A step counts even if corrected
+    answers no longer call for it, so that no correction hides a finding."""
+    tests = [step for step in procedure.steps.values() if step.not_passed_if]
+    if not tests:
+        return []
+    saved = store.load(tx.session, tx.ciphers.steps, case.number)
+    latest = {code: record.answers for (_, code), record in sorted(saved.items())}
+    return [step.code for step in tests if step.code in latest and not step_rules.has_passed(step, latest[step.code])]

@@ -8,7 +8,7 @@ kind: licence
 audience: any
 promised_days: 5
 statutory_days: 20
-guide: {fee: {zh-Hans: 占道费按面积和天数计算，金额写在许可决定书上。, en: The fee depends on the area and the number of days. The decision states it.}}
+guide: {fee: {zh-Hans: 占道费按面积和天数计算，受理后告知金额和缴款码。, en: The fee depends on the area and the number of days. You get a pay code after the acceptance.}}
 legal_basis:
   zh-Hans: 《城市道路管理条例》
   en: Regulations on the Administration of Urban Roads
@@ -41,6 +41,16 @@ documents:
   sketch: {name: {zh-Hans: 现场示意图, en: Sketch of the site}}
   traffic-plan: {name: {zh-Hans: 交通疏导方案, en: Traffic management plan}, for_each: places, if: {part: carriageway}}
   safety-plan: {name: {zh-Hans: 安全防护方案, en: Safety plan}, if: {area: {from: 100}}}
+steps:
+  - {code: assess, name: {zh-Hans: 核定费用, en: Work out the fee}}
+  - code: pay
+    name: {zh-Hans: 缴费, en: Pay the fee}
+    by: applicant
+    files:
+      name: {zh-Hans: 缴费凭证, en: Receipt}
+      hint:
+        zh-Hans: 请按办理部门告知的金额和缴款码缴费，再上传凭证。
+        en: Pay with the amount and the pay code that the office has given you. Then upload the receipt.
 result:
   name: {zh-Hans: 临时占道许可决定书, en: Permit to use part of a road}
   fields: [full_name, road, purposes, area, time_from, time_to]

@@ -186,6 +186,9 @@ def _steps(source: Source) -> Source:
         if _rules_of(step.get("form", {})):
             return source
         short = {key: value for key, value in step.items() if key not in ("role", "next", "form")}
+        short |= _condition(short.pop("only_if", None), short.pop("only_within", None))
+        if not_passed := short.get("not_passed"):
+            short["not_passed"] = _condition(not_passed.get("only_if"), not_passed.get("only_within"))
         short |= {} if step["role"] == "officer" else {"by": step["role"]}
         own.append(short | ({"asks": _asks(step["form"])} if "form" in step else {}))
     compiled = with_all_languages(compile_steps(own), item_schema()["properties"]["steps"])

@@ -142,6 +142,7 @@ def path_in_source(source: Source, path: str) -> str:
 
 def _path_in_steps(steps: list[Any], index: int, rest: str) -> str:
     step = steps[index] if 0 <= index < len(steps) else None
+    rest = re.sub(r"\.only_\w+$", ".if", rest)
     if rest.startswith(".form") and isinstance(step, dict) and "asks" in step:
         rest = f".asks{_path_in_questions(step['asks'], rest)}"
     return f"$.steps[{index}]{rest}"

@@ -23,12 +23,14 @@ properties:
       required: [name]
       properties:
         by: {enum: [officer, clerk, applicant]}
+        if: {$ref: "#/$defs/if"}
+        not_passed: {properties: {if: {$ref: "#/$defs/if"}}}
         asks: {$ref: "#/$defs/questions", maxProperties: 30}
         files: {type: [string, object], minLength: 1}
     # a graph as in a description, or a plain list
     if: {contains: {type: object, required: [next]}}
     then:
-      items: {type: object, required: [code, role, next], propertyNames: {not: {enum: [by, asks]}}, properties: {files: {type: object}}}
+      items: {type: object, required: [code, role, next], propertyNames: {not: {enum: [by, asks, if]}}, properties: {files: {type: object}}}
     else: {items: {propertyNames: {not: {enum: [role, form]}}}, uniqueItems: true, maxItems: 25}
   result:
     type: [string, object]

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from services.cases.catalogue.source.question_compiler import compile_questions, defaults
+from services.cases.catalogue.source.question_compiler import compile_condition, compile_questions, defaults
 from services.cases.catalogue.source.translations import in_all_languages
 
 Step = dict[str, Any]
@@ -42,12 +42,19 @@ def _usual(code: str, role: str, *following: str) -> Step:
 
 def _step(written: Step, code: str, following: list[str]) -> Step:
     step = {"code": code, "name": written["name"], "role": written.get("by", "officer"), "next": following}
-    step |= {key: value for key, value in written.items() if key not in ("by", "asks")}
+    step |= {key: value for key, value in _with_condition(written).items() if key not in ("by", "asks", "not_passed")}
+    if not_passed := _with_condition(written.get("not_passed", {})):
+        step["not_passed"] = not_passed
     if "asks" in written:
         step["form"] = compile_questions(written["asks"])[0]
     if isinstance(written.get("files"), str):
         step["files"] = {"name": written["files"]}
     return step
+
+
+def _with_condition(written: Mapping[str, Any]) -> dict[str, Any]:
+    rest = {key: value for key, value in written.items() if key != "if"}
+    return rest | compile_condition(written.get("if", {}), "only_if", "only_within")
 
 
 def _code_of(name: str | Mapping[str, str]) -> str:

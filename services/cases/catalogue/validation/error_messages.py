@@ -323,6 +323,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "handling: visit 須與一個帶 in_person: true 的申請人環節同時使用",
         "use `handling: visit` together with a step of the applicant that has `in_person: true`",
     ),
+    "step-condition": (
+        "只有受理之后、作出决定之前的环节才能设条件，而且流程不能有分支",
+        "只有受理之後、作出決定之前的環節才能設條件，而且流程不能有分支",
+        "only a step between the acceptance and the decision can have a condition, and only if steps do not branch",
+    ),
     "step-endless": (
         "从这个步骤走不到结束：{path}",
         "從這個步驟走不到結束：{path}",

@@ -189,6 +189,12 @@ def errors_of_references(description: Mapping[str, Any]) -> Errors:
                 yield json_path, localize("result-field", field=name)
             elif question.kind not in kinds:
                 yield json_path, localize("no-rows" if question.kind == "rows" else "single-answer", field=name)
+    for index, step in enumerate(description.get("steps", ()) if "form" in description else ()):
+        yield from _errors_of_condition(f"$.steps[{index}].only_", Condition.of_entry(step), form.questions)
+        not_passed = Condition.of_entry(step.get("not_passed", {}))
+        yield from _errors_of_condition(
+            f"$.steps[{index}].not_passed.only_", not_passed, questions_of(step.get("form", {}))
+        )
     for index, document in enumerate(form.documents):
         at, group = f"$.documents[{index}]", form.questions.get(document.for_each or "")
         columns = group.columns if group else {}

@@ -7,7 +7,7 @@ from typing import Any
 
 from jsonschema import SchemaError
 
-from onehall.contracts.questions import Form
+from onehall.contracts.questions import Condition, Form
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.validation import error_messages, question_rules
 from services.cases.rules import validation
@@ -48,6 +48,8 @@ def errors_of_rules(description: Mapping[str, Any]) -> Iterator[tuple[str, Local
     """Yield the errors in the rules of steps whose graph is valid. A rule in the wrong step would never be checked."""
     yield from _errors_of_visits(description)
     for index, written in enumerate(description["steps"]):
+        if Condition.of_entry(written) and not _can_be_skipped(Procedure.of(description), written["code"]):
+            yield f"$.steps[{index}].only_if", error_messages.localize("step-condition")
         if not (keys := [key for key in _RULES if key in written]):
             continue
         procedure, at = Procedure.of(description), f"$.steps[{index}]"
@@ -70,6 +72,11 @@ def _errors_of_visits(description: Mapping[str, Any]) -> Iterator[tuple[str, Loc
     procedure = Procedure.of(description)
     if not (is_promised and visits and all(procedure.waits(procedure.steps[code]) for code in visits)):
         yield "$.handling", error_messages.localize("visit-step")
+
+
+def _can_be_skipped(procedure: Procedure, code: str) -> bool:
+    step = procedure.steps[code]
+    return step in procedure.line[:-1] and not procedure.decides(step)
 
 
 def _errors_of_form(json_path: str, schema: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:

@@ -19,6 +19,7 @@ from onehall.contracts.events import (
     CaseSupplied,
     CaseWithdrawn,
     CorrectionRequested,
+    StepChanged,
     StepReturned,
 )
 from services.cases.core import store
@@ -46,7 +47,7 @@ correction or a supply, so each stands for both."""
 _OUTDATED_BY: Final = {
     "correct": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
     "supply": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
-    "finish_step": (CaseStepFinished.type, StepReturned.type),
+    "finish_step": (CaseStepFinished.type, StepReturned.type, StepChanged.type),
     "withdraw": (),
     CORRECT_BY_EVIDENCE: (*_ANSWERS, CaseFormCorrected.type, CaseEvidenceAnswered.type),
 }

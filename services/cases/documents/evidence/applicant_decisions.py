@@ -10,7 +10,7 @@ from onehall.contracts.errors import ActionNotAllowed, CaseChanged, NotFound, Ve
 from onehall.contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases.core import store as cases
 from services.cases.core.form_versions.commands import save_corrected
-from services.cases.core.handling import applicant_version_conflicts
+from services.cases.core.handling import applicant_version_conflicts, conditional_steps
 from services.cases.core.locking_and_history import add_history_entry, require_own
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, form_comparison, invalidation_on_form_change, joint_sharing, store
@@ -146,6 +146,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     add_history_entry(
         tx, case, CaseFormCorrected, tx.actor, document=evidence.document, fields=sorted(set(chosen)), **more
     )
+    conditional_steps.follow_answers(tx, item, case)
     return {"id": evidence.id, "status": evidence.status}
 
 

@@ -43,7 +43,7 @@ from services.cases.rules.workflow import roles, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import RETURN
+from services.cases.rules.workflow.states import RETURN, TAKE_BACK
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
@@ -66,9 +66,9 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
         actions = [each for each in actions if each not in step_rules.COMPLETING]
     if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
         actions.remove(REOPEN)
-    # Version skew with 0.5: a return is refused until the upgrade is finished.
-    if RETURN in actions and not feature_gates.is_finished(tx.session, "0.6.0"):
-        actions.remove(RETURN)
+    # Version skew with 0.5: these actions are refused until the upgrade is finished.
+    if {RETURN, TAKE_BACK}.intersection(actions) and not feature_gates.is_finished(tx.session, "0.6.0"):
+        actions = [action for action in actions if action not in (RETURN, TAKE_BACK)]
     if "deliver" in actions and store.is_revoked(tx.session, case.number):
         actions.remove("deliver")
     if "approve" in actions and has_lost_basis(tx.session, case):

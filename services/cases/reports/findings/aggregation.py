@@ -19,6 +19,7 @@ from onehall.contracts.events import (
     CaseReopened,
     CaseStepFinished,
     CaseSubmitted,
+    StepChanged,
     StepReturned,
 )
 from services.cases.catalogue.in_memory import ServiceItem
@@ -36,7 +37,7 @@ CASE_BATCH_SIZE: Final = 200
 
 _RELEVANT_EVENTS: Final = frozenset(
     (
-        *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type, StepReturned.type),
+        *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type, StepReturned.type, StepChanged.type),
         *(CaseReopened.type, CaseDocumentMoved.type, *REQUEST_EVENTS, *ENDS, *MOVED),
     )
 )

@@ -7,7 +7,13 @@ from typing import Any, Final, NamedTuple
 
 from chassis.domain.case_responses import FindingDetails
 from chassis.domain.working_days import day_of
-from onehall.contracts.events import CaseAccepted, CaseProvisionallyAccepted, CaseStepFinished, StepReturned
+from onehall.contracts.events import (
+    CaseAccepted,
+    CaseProvisionallyAccepted,
+    CaseStepFinished,
+    StepChanged,
+    StepReturned,
+)
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
@@ -18,7 +24,14 @@ from services.cases.reports.findings.slow_steps import ENDS, slow_steps
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 
-_STEP_ENDS: Final = (CaseAccepted.type, CaseProvisionallyAccepted.type, CaseStepFinished.type, StepReturned.type, *ENDS)
+_STEP_ENDS: Final = (
+    CaseAccepted.type,
+    CaseProvisionallyAccepted.type,
+    CaseStepFinished.type,
+    StepReturned.type,
+    StepChanged.type,
+    *ENDS,
+)
 
 
 class _Details(NamedTuple):

@@ -35,6 +35,7 @@ from onehall.contracts.events import (
     CaseTransferred,
     CaseWithdrawn,
     CorrectionRequested,
+    StepChanged,
     StepReturned,
 )
 from services.cases.reports.findings.domain import APPLICANT, DEPARTMENT, REGISTER, STAFF
@@ -164,8 +165,11 @@ def _step(replay: _Replay, event: str, details: Mapping[str, Any]) -> None:
     elif event == CaseSubmitted.type:
         replay.enter(procedure.first)
     elif event in (CaseAccepted.type, CaseProvisionallyAccepted.type):
-        replay.enter(procedure.after_acceptance)
-    elif event in (CaseStepFinished.type, StepReturned.type) and details.get("next_step") in procedure.steps:
+        replay.enter(procedure.steps.get(details.get("next_step", "")) or procedure.after_acceptance)
+    elif (
+        event in (CaseStepFinished.type, StepReturned.type, StepChanged.type)
+        and details.get("next_step") in procedure.steps
+    ):
         replay.enter(procedure.steps[details["next_step"]])
     elif event in (CaseDelegated.type, CaseHandedBack.type):
         replay.handler = details.get("taker", replay.handler)

@@ -9,10 +9,12 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.events import StepChanged
 from services.cases.rules.workflow import (
     call_tasks,
     deadlines,
     states,
+    step_conditions,
     step_returns,
     step_rules,
     undelivered_request_hold,
@@ -21,6 +23,7 @@ from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.event_details import details_of, facts_of
 from services.cases.rules.workflow.permissions import roles_for
+from services.cases.rules.workflow.procedure import Step
 from services.cases.rules.workflow.states import BEFORE_CORRECTION, CITIZEN, SAME, TRANSITIONS
 
 
@@ -56,7 +59,30 @@ def change_of(context: ActionContext) -> Change:
     moved = replace(moved, sequence=moved.sequence + len(handover))
     event_types = (*action.events, *handover)
     events = tuple(source_case.event(event, **facts_of(event, context, moved)) for event in event_types)
-    return Change(moved, events, _in_role(context), details_of(events[0], context), case)
+    return Change(moved, events, _in_role(context), details_of(events[0], context) | _skips(context, moved), case)
+
+
+def move_to_step(context: ActionContext, step: Step) -> Change:
+    """Return the change by which corrected answers take a case to another step."""
+    case = context.case
+    fields = _entered(context, step.code)
+    if context.procedure.has_step_rules and (step.another_officer or context.procedure.waits(step)):
+        fields["barred_officer"] = step_returns.find_previous_officer(context, step)
+    moved = replace(case, updated_at=context.at, **fields)
+    event_types = (StepChanged, *step_returns.list_handover_events(case, moved))
+    clock = deadlines.followed(case, moved, context.procedure, context.calendar, context.at)
+    moved = replace(moved, sequence=case.sequence + len(event_types), **clock)
+    events = tuple(case.event(event, **facts_of(event, context, moved)) for event in event_types)
+    return Change(moved, events, context.actor, facts_of(StepChanged, context, moved) | _skips(context, moved), case)
+
+
+def _skips(context: ActionContext, moved: Case) -> dict[str, Any]:
+    """Return the details for the history if the case has left out steps."""
+    procedure = context.procedure
+    if not procedure.skipped:
+        return {}
+    skipped = step_conditions.list_skipped(procedure, context.step, procedure.step(moved.step, moved.status))
+    return {step_conditions.SKIPPED: skipped, "next_step": moved.step} if skipped else {}
 
 
 def status_after(case: Case, name: str) -> str:
@@ -141,6 +167,11 @@ def _handed_back(context: ActionContext, moved: Case) -> dict[str, Any]:
     return handled_by(context.case, handler_of(moved, _own_department(context)))
 
 
+def _taken_back(context: ActionContext, moved: Case) -> dict[str, Any]:
+    """The step stays, with its record and its least duration. The competent department now does it itself."""
+    return handled_by(context.case, None)
+
+
 def _transferred(context: ActionContext, moved: Case) -> dict[str, Any]:
     """Return the fields of a case that is transferred to another office.
 
@@ -200,6 +231,7 @@ _EFFECTS: Final[Mapping[str, Callable[[ActionContext, Case], dict[str, Any]]]] =
     "release": _released,
     "delegate": _delegated,
     "hand_back": _handed_back,
+    states.TAKE_BACK: _taken_back,
     "deliver": _delivered,
     "transfer": _transferred,
     "pass_on": _passed_on,

@@ -24,12 +24,13 @@ from onehall.contracts.events import (
     CaseSuspended,
     CaseTransferred,
     CorrectionRequested,
+    StepChanged,
     StepReturned,
 )
 from services.cases.rules.workflow import step_returns
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY
+from services.cases.rules.workflow.states import CLOSED, RESULT_UNDER_WAY, TAKE_BACK
 
 
 def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dict[str, Any]:
@@ -43,6 +44,7 @@ def facts_of(event: type[CaseEvent], context: ActionContext, moved: Case) -> dic
         CaseResumed: lambda: {"called_off": _called_off(context)},
         CaseStepFinished: lambda: {"step": context.step.code, "next_step": moved.step},
         StepReturned: lambda: {"step": context.step.code, "next_step": moved.step},
+        StepChanged: lambda: {"step": context.step.code, "next_step": moved.step},
         CaseDelegated: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CaseHandedBack: lambda: {"giver": context.case.handled_by, "taker": moved.handled_by},
         CasePassedOn: lambda: _giver_and_taker(context),
@@ -92,6 +94,8 @@ def details_of(event: CaseEvent, context: ActionContext) -> dict[str, Any]:
     besides |= {"reasons": reasons if missing else {}, "appointment": appointment.to_dict() if appointment else None}
     if context.name == "finish_step" and (passed_over := step_returns.list_next(context)[:-1]):
         facts[step_returns.PASSED_OVER] = [step.code for step in passed_over]
+    if context.name == TAKE_BACK:
+        facts["taken_back"] = True
     if context.details.on_paper and isinstance(event, CaseStepFinished):
         facts["on_paper"] = True
     return facts | region | {name: value for name, value in besides.items() if value}

@@ -21,7 +21,7 @@ from services.cases.rules.workflow import states, step_returns, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.roles import error_for_stranger, is_local, roles_for_actions, roles_of
+from services.cases.rules.workflow.roles import error_for_stranger, is_competent, is_local, roles_for_actions, roles_of
 from services.cases.rules.workflow.states import (
     ACTIONS,
     CITIZEN,
@@ -193,6 +193,10 @@ def _is_passed_on(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return case.handled_by != own
 
 
+def _can_take_back(case: Case, actor: Actor, procedure: Procedure) -> bool:
+    return case.handler is not None and actor.has_role(states.SUPERVISOR) and is_competent(actor, case)
+
+
 def _can_refuse(case: Case, actor: Actor, procedure: Procedure) -> bool:
     """Return whether the case can be refused in its step. The competent department can refuse in each one, so that
     nobody has to finish steps that a failed check has made pointless."""
@@ -203,7 +207,7 @@ def _can_return_to_step(case: Case, actor: Actor, procedure: Procedure) -> bool:
     """A department that was only asked to help hands the case back instead. While a step waits for the applicant,
     they may be just doing it."""
     step = procedure.step(case.step, case.status)
-    if procedure.waits(step) or _is_passed_on(case, actor, procedure):
+    if procedure.waits(step) or (case.handler is not None and _is_passed_on(case, actor, procedure)):
         return False
     return bool(step_returns.list_earlier(procedure, step))
 
@@ -263,6 +267,7 @@ _CONDITIONS: Final[Mapping[str, Callable[[Case, Actor, Procedure], bool]]] = {
     states.RETURN: _can_return_to_step,
     "delegate": _can_delegate,
     "hand_back": _is_passed_on,
+    states.TAKE_BACK: _can_take_back,
     "deliver": _can_deliver,
     "pass_on": _can_pass_on,
     "receive_papers": _can_receive,

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from chassis.domain.working_days import WORKING
+from onehall.contracts.questions import Condition
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.states import ACCEPTED, CLERK, OFFICER, PROVISIONALLY_ACCEPTED, SUBMITTED, SUSPENDED
 
@@ -29,7 +30,8 @@ class Step:
     """One step.
 
     `actions` is None if the item names none; `delegates` are the departments to which it can be delegated.
-    `form` is the JSON Schema of what staff record in it.
+    `form` is the JSON Schema of what staff record in it. `needed_if` tests the application, and `not_passed_if` the
+    record.
     """
 
     code: str
@@ -45,6 +47,8 @@ class Step:
     takes_files: bool = False
     needs_files: bool = False
     in_person: bool = False
+    needed_if: Condition | None = field(default=None, compare=False)
+    not_passed_if: Condition | None = field(default=None, compare=False)
 
     @property
     def has_record(self) -> bool:
@@ -70,6 +74,8 @@ class Procedure:
     may_follow: frozenset[str] = frozenset()
     fields: frozenset[str] = frozenset()
     delivery: tuple[str, ...] = states.DELIVERY_METHODS
+    skipped: frozenset[str] = frozenset()
+    """The steps that the answers of one case do not call for (`step_conditions.resolve`)."""
 
     @classmethod
     def of(cls, item: Mapping[str, Any]) -> Procedure:
@@ -98,6 +104,21 @@ class Procedure:
     @property
     def has_step_rules(self) -> bool:
         return any(step.has_record or step.min_days or step.another_officer for step in self.steps.values())
+
+    @property
+    def has_conditions(self) -> bool:
+        return any(step.needed_if for step in self.steps.values())
+
+    @property
+    def line(self) -> list[Step]:
+        """The steps after the acceptance in their order, also skipped ones. It is empty if they branch or loop."""
+        whole = replace(self, skipped=frozenset())
+        steps = [self.acceptance]
+        while following := whole.onward(steps[-1]):
+            if len(following) > 1 or following[0] in steps:
+                return []
+            steps += following
+        return steps[1:]
 
     @property
     def _opening(self) -> list[Step]:
@@ -203,7 +224,9 @@ class Procedure:
         found = []
         for each in (self.steps[code] for code in step.next if code not in seen):
             seen.add(each.code)
-            if (each.is_staffs and each.next) or self.waits(each):
+            if each.code in self.skipped:
+                found += self._needing_work(each, seen)
+            elif (each.is_staffs and each.next) or self.waits(each):
                 found.append(each)
             elif each.role == _PLATFORM and self._precedes_decision(each):
                 found += self._needing_work(each, seen)
@@ -301,6 +324,8 @@ def _step(step: Mapping[str, Any]) -> Step:
         in_person=step.get("in_person", False),
         takes_files="files" in step,
         needs_files="files" in step and not step["files"].get("optional"),
+        needed_if=Condition.of_entry(step) or None,
+        not_passed_if=Condition.of_entry(step.get("not_passed", {})) or None,
     )
 
 

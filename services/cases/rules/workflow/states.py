@@ -85,6 +85,7 @@ COUNTER: Final = "hall"
 """The channel of a counter. A clerk there can have documents on paper."""
 
 RETURN: Final = "return_to_step"
+TAKE_BACK: Final = "take_back"
 
 HANDLER: Final = "handler"
 EITHER: Final = "either"
@@ -153,6 +154,9 @@ ACTIONS: Final[dict[str, Action]] = {
         by=(OFFICER,), events=(CaseDelegated,), of_step=True, needs_note=True, needs_version=True, details=("to",)
     ),
     "hand_back": Action(by=(OFFICER,), events=(CaseHandedBack,), at=EITHER, is_work=False, needs_version=True),
+    TAKE_BACK: Action(
+        by=(OFFICER,), events=(CaseHandedBack,), at=EITHER, is_work=False, needs_note=True, needs_version=True
+    ),
     "deliver": Action(by=STAFF, events=(CaseDelivered,), at=EITHER, is_work=False, details=("way", "tracking")),
     "transfer": Action(
         by=(OFFICER,),
@@ -178,7 +182,7 @@ ACTIONS: Final[dict[str, Action]] = {
 BEFORE_CORRECTION: Final = "the status before the correction request"
 SAME: Final = "the same status"
 
-_HANDED_AROUND: Final = {(status, name): SAME for status in OPEN for name in ("claim", "assign", "release")}
+_HANDED_AROUND: Final = {(status, name): SAME for status in OPEN for name in ("claim", "assign", "release", TAKE_BACK)}
 # paper documents can still be in transit between two halls when the case ends
 _CARRIED: Final = {(status, name): SAME for status in STATUSES for name in ("receive_papers", "return_papers")}
 _PASSED_ON: Final = {(status, "pass_on"): SAME for status in (*OPEN, CLOSED)}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from typing import Any, Final
 
 from onehall.contracts.events import (
@@ -12,6 +13,7 @@ from onehall.contracts.events import (
     CaseHandedBack,
     CaseProvisionallyAccepted,
     CaseStepFinished,
+    StepChanged,
     StepReturned,
 )
 from services.cases.rules.workflow.action_context import ActionContext
@@ -57,7 +59,8 @@ def needs_history(case: Case, procedure: Procedure, action: str) -> bool:
 def find_previous_officer(context: ActionContext, target: Step) -> str | None:
     """Return who has last ended a step of staff before the one to which the case returns. If that needs another
     officer, it is still their work that is checked, whoever returns the case."""
-    earlier = {step.code for step in list_earlier(context.procedure, target)}
+    whole = replace(context.procedure, skipped=frozenset())
+    earlier = {step.code for step in list_earlier(whole, target)}
     for entry in reversed(context.history):
         is_acceptance = entry.event in (CaseAccepted.type, CaseProvisionallyAccepted.type)
         is_finished = entry.event == CaseStepFinished.type
@@ -90,7 +93,7 @@ def _list_done_before_return(history: Sequence[Any]) -> set[str]:
     finished: set[str] = set()
     done: set[str] = set()
     for entry in history:
-        if entry.event == StepReturned.type:
+        if entry.event in (StepReturned.type, StepChanged.type):
             done = set(finished)
         elif entry.event == CaseStepFinished.type and "step" in entry.details:
             finished.add(entry.details["step"])

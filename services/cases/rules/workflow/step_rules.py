@@ -5,6 +5,7 @@ What they need is written to the case when it enters the step, so checking them 
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
@@ -50,3 +51,10 @@ def is_too_early(case: Case, now: datetime) -> bool:
 def is_barred(subject: str, case: Case, procedure: Procedure) -> bool:
     """Return whether the current step needs somebody else than this account or official."""
     return case.barred_officer == post_of(subject) and procedure.step(case.step, case.status).another_officer
+
+
+def has_passed(step: Step, record: Mapping[str, Any] | None) -> bool | None:
+    """Return None if the step is no test, or if its record is not written or cannot be read."""
+    if step.not_passed_if is None or record is None:
+        return None
+    return not step.not_passed_if.is_met(record)

@@ -48,6 +48,7 @@ RUNNING = {"submitted", "accepted"}
 AWAITING = {"correction_requested", "provisionally_accepted"}
 ELSEWHERE = {"transfer", "pass_on", "receive_papers", "return_papers"}
 HANDED_AROUND = {"claim", "assign", "release", "delegate", "hand_back", "finish_step", "return_to_step"} | ELSEWHERE
+HANDED_AROUND |= {"take_back"}
 CARRIED = {
     ("at-hall", "pass_on"): "under-way",
     ("returned", "pass_on"): "under-way",
@@ -58,12 +59,14 @@ CARRIED = {
 }
 """Where the papers of a case are after each action. The keys are where they were before, and the action. The case was
 filed in another region (docs/staff/cross-region.md). Its result goes the other way."""
-OF_EITHER_DEPARTMENT = {"hand_back", "deliver", "reopen"}
+OF_EITHER_DEPARTMENT = {"hand_back", "take_back", "deliver", "reopen"}
 BY_WHOEVER_HAS_IT = {"accept", "accept_provisionally", "not_accept", "request_correction", "suspend", "resume"}
 BY_WHOEVER_HAS_IT |= {"finish_step", "approve", "refuse", "delegate", "return_to_step"}
 OF_A_STEP = BY_WHOEVER_HAS_IT - {"resume", "return_to_step"}
 WITH_A_REASON = {"not_accept", "refuse", "suspend", "delegate", "reopen", "transfer", "return_papers", "return_to_step"}
 WITH_A_VERSION = {"return_to_step", "finish_step", "assign", "release", "delegate", "hand_back", "reopen"} | ELSEWHERE
+WITH_A_REASON |= {"take_back"}
+WITH_A_VERSION |= {"take_back"}
 OF_TIME = {"case.due-soon", "case.overdue", "case.escalated", "case.lapsed"}
 
 CHINA = timezone(timedelta(hours=8))
@@ -78,6 +81,7 @@ PEOPLE = (
     Actor(subject="carol", client="hall", channel="hall", roles=("clerk",)),
     Actor(subject="hal", client="hall", channel="hall", roles=("clerk",), hall=FAR_HALL),
     *(Actor(subject=name, client="web", roles=("officer",), department=HOME) for name in ("dan", "erin")),
+    Actor(subject="sue", client="web", roles=("officer", "supervisor"), department=HOME),
     Actor(subject="eve", client="web", roles=("officer",), department=OTHER),
     Actor(subject="sam", client="web", roles=("operator",), department=HOME),
     Actor(subject="dept", client="dept", department=HOME, scopes=("cases",)),
@@ -325,6 +329,9 @@ class Life(RuleBasedStateMachine):
                 assert after.handled_by == details.to != before.handled_by
             case "hand_back":
                 assert before.handled_by != self.department_of_step(before), "only a delegated case can be handed back"
+            case "take_back":
+                assert before.handled_by != after.handled_by == after.department
+                assert (after.step, after.assignee) == (before.step, None)
             case "claim":
                 assert before.assignee is None
                 assert after.assignee is not None
