@@ -31,6 +31,7 @@ from onehall.contracts.events import (
     DraftEvent,
     DraftItemWithdrawn,
     ItemReviewEnded,
+    ItemReviewWanted,
     MessageEvent,
     RaterEvent,
     RectificationClosed,
@@ -203,6 +204,14 @@ def notify_of_shared(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, WorkShared):
         raise TypeError(f"{envelope.type} gives nobody several cases")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, str(event.count))
+    store.add_notification(session, notice, DEFAULT_CHANNELS)
+
+
+def notify_reviewer(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, ItemReviewWanted):
+        raise TypeError(f"{envelope.type} asks for no review")
+    notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, None, event.item)
     store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 

@@ -77,6 +77,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
         escalations.notify_of_work(session, envelope, self._mornings)
 
+    @on_event("work.item-review-wanted")
+    def on_item_review_wanted(self, session: Session, envelope: Envelope) -> None:
+        commands.notify_reviewer(session, envelope)
+
     @on_event("work.item-review-ended")
     def on_item_review_ended(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_review(session, envelope)

@@ -36,11 +36,9 @@ def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
     )
     files_name = next((translate.pick(each["name"]) for each in asked), "")
     then_awaited = _name_of(file.get("steps", {}).get("then_awaited"), file, translate)
-    return (
-        CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)), then_awaited)
-        if name and file["case"]["status"] in OPEN
-        else None
-    )
+    if not name or file["case"]["status"] not in OPEN:
+        return None
+    return CurrentStep(name, is_awaited, files_name, is_visit(file, _current(file)), then_awaited)
 
 
 def is_visit(file: CaseFile, code: str | None) -> bool:

@@ -64,6 +64,9 @@ async def _show(
         draft=review["draft"],
         code=review["draft"]["code"],
         changes=_by_regions(page, review["items"], review["names"]),
+        scheduled=[
+            (change, _by_regions(page, change["items"], review["names"])) for change in review.get("scheduled", ())
+        ],
         meanwhile=_by_regions(page, review["meanwhile"], review["names"]),
         guide=_by_regions(page, [review["guide"]] if review["guide"] else [], review["names"]),
         new_data={pick(name): identifies for pair in pairs for name, identifies in list_new_data(*pair)},

@@ -90,7 +90,7 @@ from onehall.contracts.events.handling import (
     WorkNotice,
     WorkShared,
 )
-from onehall.contracts.events.items import ItemChanged, ItemReviewEnded
+from onehall.contracts.events.items import ItemChanged, ItemReviewEnded, ItemReviewWanted
 from onehall.contracts.events.limits import CaseDueSoon, CaseEscalated, CaseLapsed, CaseLimitMoved, CaseOverdue
 from onehall.contracts.events.looks import DataViewed, LookAnswered, LookReported, OpinionViewed
 from onehall.contracts.events.messages import (
@@ -233,6 +233,7 @@ EVENTS: tuple[type[Event], ...] = (
     WorkAppointmentOff,
     ItemChanged,
     ItemReviewEnded,
+    ItemReviewWanted,
     CityAnnounced,
     RatingInvited,
     RatingReminded,
@@ -394,6 +395,7 @@ __all__ = [
     "ItemChanged",
     "ItemEvent",
     "ItemReviewEnded",
+    "ItemReviewWanted",
     "LookAnswered",
     "LookReported",
     "MessageAnswered",

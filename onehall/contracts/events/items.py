@@ -32,6 +32,24 @@ class ItemChanged(ItemEvent):
 
 
 @dataclass(frozen=True, slots=True)
+class ItemReviewWanted(Event):
+    """Tells `account` that a change to a service item was submitted, and that they can review it."""
+
+    type = "work.item-review-wanted"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    account: str
+    item: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
 class ItemReviewEnded(Event):
     """Tells `account` what has become of a change to a service item that they have written or approved. `outcome` is
     `published`, `returned` or `failed`."""

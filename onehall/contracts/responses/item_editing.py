@@ -54,6 +54,7 @@ class ItemDraft(TypedDict):
     is_new: bool
     online: bool
     can_undo: bool
+    has_scheduled: NotRequired[bool]
     has_changed_guide: bool
     saved_at: str | None
     saved_by_me: bool

@@ -1,6 +1,6 @@
 """What `cases` responds to those who review a change to a service item, or read its versions."""
 
-from typing import Any, Final, TypedDict
+from typing import Any, Final, NotRequired, TypedDict
 
 from onehall.contracts.responses.item_editing import ItemDraft, Problem
 
@@ -48,6 +48,19 @@ class ChangedAnswers(TypedDict):
     bundles: list[dict[str, str]]
 
 
+class ScheduledChange(TypedDict):
+    """An approved change that waits for its day. It `is_stopped` if it has failed, or was returned or taken back."""
+
+    revision: int
+    publish_on: str
+    is_stopped: bool
+    reason: str
+    problems: list[Problem]
+    items: list[Comparison]
+    removed_regions: list[str]
+    actions: list[str]
+
+
 class ItemReview(TypedDict):
     """`items` has what publishing would change, and `meanwhile` what was published otherwise since the draft began.
     `ended` says how the last review of this draft ended: `returned` with a `reason`, or `failed`. `companions` names
@@ -69,6 +82,8 @@ class ItemReview(TypedDict):
     reason: str
     companions: list[dict[str, str] | str]
     awaited: list[str]
+    scheduled: NotRequired[list[ScheduledChange]]
+    removed_regions: NotRequired[list[str]]
 
 
 class ItemVersion(Comparison):

@@ -282,7 +282,7 @@ def _steps(
         "of_applicant": [step.code for step in procedure.steps.values() if procedure.waits(step)],
     }
     following = procedure.usual_after(procedure.step(case.step, case.status))
-    if following and procedure.waits(following):
+    if following and procedure.waits(following) and not following.in_person:
         view["then_awaited"] = following.code
     if procedure.skipped:
         view["skipped"] = sorted(procedure.skipped)

@@ -41,5 +41,13 @@ def require_may_change(actor: Actor, before: Source | None, after: Source | None
             raise NotPermitted("edit_items")
 
 
+def list_changed_regions(before: Source | None, after: Source) -> list[str]:
+    """Return the regions in which a reviewer must be competent. If nothing differs, these are all."""
+    old = split_by_region(before) if before else {}
+    new = split_by_region(after)
+    changed = [item for code, item in (old | new).items() if as_json(old.get(code)) != as_json(new.get(code))]
+    return [str(item["region"]) for item in changed or new.values()]
+
+
 def _is_own(actor: Actor, item: Source) -> bool:
     return is_competent(actor, item["department"], str(item["region"]))

@@ -13,9 +13,15 @@ part-circle: ["这些事项互相等待：{path}。请让其中一个先开始",
 part-field-unused: ["没有事项用到{field}，请在“一件事”里删除这个问题", "No part uses {field}. Remove this question from the bundle"]
 missing-limit: [请填写天数，有了时限才能网上办理, Enter the number of days. Nobody can apply online without a time limit]
 over-promised: [承诺时限超过了法定时限，请缩短承诺时限, The promised time limit is longer than the statutory one. Shorten it]
+fee-without-step:
+  - 这个事项收费，但没有让申请人缴费的环节。请点“添加缴费环节”；在窗口收费的可以不加
+  - The service has a fee, but no step in which the applicant pays. Press “Add the steps for a fee”, unless people pay at the counter
+region-dropped:
+  - 以前移除的 {code} 还能办理。请先把这个区县加回来并发布，再移除
+  - "{code} was removed earlier, but is still offered. Publish the service with that district, and then remove it again"
 always-late:
   - 各环节至少要 {days} 天，会超过承诺时限。请延长承诺时限，或者缩短环节
-  - The steps take at least {days} days, so every case will be late. Promise more days, or shorten a step
+  - The steps take at least {days} days, so cases will be late. Promise more days, or shorten a step
 type-integer: [请填写整数，不带单位，例如 5, "Enter a whole number without a unit, such as 5"]
 pattern-amount: [请填写金额，不带单位，例如 20 或 20.50；不收费请填 0, "Enter an amount without a unit, such as 20 or 20.50, or 0 for no fee"]
 result-field: &gone [这里用到的一个问题已经删除。请重新选择，或者撤销删除, "A question that this needs was deleted. Choose another, or undo that"]

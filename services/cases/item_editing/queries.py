@@ -107,6 +107,8 @@ def view(tx: Transaction, draft: Draft, *, check: bool = True) -> ItemDraft:
         "own_regions": None if own == list_regions(draft.source) else own,
         "problems": problems_of(draft.source) if check else [],
     }
+    if check and store.has_scheduled(tx.session, draft.code):
+        shown["has_scheduled"] = True
     if draft.base:
         shown["published"] = {key: draft.base[key] for key in ("asks", "situations") if key in draft.base}
     if "parts" in draft.source:

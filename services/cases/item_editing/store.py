@@ -27,12 +27,19 @@ _SAVE = text(
     f" ON CONFLICT (code) DO UPDATE SET {', '.join(f'{each} = excluded.{each}' for each in _WRITTEN)}"
 )
 _LIST = text(
-    "SELECT code, source -> 'name' AS name, regions, status, base_versions FROM item_drafts"
-    " WHERE department = :department AND status <> 'unchanged'"
+    """
+    SELECT code, source -> 'name' AS name, regions, status, base_versions FROM item_drafts
+    WHERE department = :department AND status <> 'unchanged'
+    UNION ALL
+    SELECT code, later.source -> 'name', regions, 'approved', later.base_versions
+    FROM item_scheduled_changes AS later JOIN item_drafts USING (code)
+    WHERE later.department = :department AND status = 'unchanged' AND later.review ->> 'ended' = ''
+    """
 )
 _IN_REVIEW = f"SELECT {', '.join(_READ)} FROM item_drafts WHERE status IN {IN_REVIEW}"  # noqa: S608
 _OF_ITEMS = text(f"{_IN_REVIEW} AND CAST(base_versions AS jsonb) ?| :codes ORDER BY code")
 _OF_BUNDLES = text(f"{_IN_REVIEW} AND review ->> 'awaited' <> '[]' ORDER BY code")
+_HAS_SCHEDULED = text("SELECT EXISTS (SELECT FROM item_scheduled_changes WHERE code = :code)")
 _REVISION = text("SELECT revision FROM item_drafts WHERE code = :code")
 _SET_STATUS = text("UPDATE item_drafts SET status = :status, review = :review WHERE code = :code")
 _CLOSE = text(
@@ -108,6 +115,10 @@ def push_history(session: Session, draft: Draft) -> None:
 def pop_history(session: Session, code: str) -> Source | None:
     source: Source | None = session.execute(_POP, {"code": code}).scalar()
     return source
+
+
+def has_scheduled(session: Session, code: str) -> bool:
+    return bool(session.execute(_HAS_SCHEDULED, {"code": code}).scalar())
 
 
 def has_history(session: Session, code: str) -> bool:

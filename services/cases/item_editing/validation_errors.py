@@ -20,8 +20,11 @@ from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.catalogue.validation.error_messages import Message, localize, pick
 from services.cases.catalogue.validation.schema_errors import Keys, json_path
+from services.cases.catalogue.validation.step_warnings import ALWAYS_LATE
 from services.cases.catalogue.validation.unprovided_documents import UNPROVIDED
 
+_REFUSED: Final = (UNPROVIDED, ALWAYS_LATE)
+"""The review refuses these. For files they stay warnings, because earlier releases have published such files."""
 _NAMING: Final = ("field", "name", "document", "part", "need", "other", "path", "pointer")
 """The arguments of messages that have codes in them."""
 
@@ -45,7 +48,7 @@ def problems_across(
     another item is a problem of each."""
     report = file_validation.Report([_as_file(each) for each in sources], links=links)
     file_validation.check_together(report, published)
-    report.errors += [warning for warning in report.warnings if getattr(warning.translations, "key", "") == UNPROVIDED]
+    report.errors += [warning for warning in report.warnings if getattr(warning.translations, "key", "") in _REFUSED]
     names = {each["code"]: each["name"] for each in (*published, *report.descriptions)}
 
     def of(file: ItemFile, errors: list[ItemError]) -> list[ItemError]:

@@ -185,6 +185,7 @@ TO_STAFF: Final = {
     "work.basis-lost": WORK,
     "work.basis-lost-department": WORK,
     "work.shared": WORK,
+    "work.item-review-wanted": WORK,
     "work.item-published": WORK,
     "work.item-returned": WORK,
     "work.item-failed": ACTION,

@@ -249,6 +249,13 @@ events:
 
       Open the case to read the question and the last day for the answer. One answer from your department is enough. The other department keeps the case.
 
+  work.item-review-wanted:
+    subject: "A change waits for review: {{ item }}"
+    body: |
+      A colleague has submitted a change to "{{ item }}".
+
+      Read it, and approve or return it. One reviewer is enough.
+
   work.item-published:
     subject: "The change is published: {{ item }}"
     body: |

@@ -244,6 +244,13 @@ events:
 
       问题和答复期限在办件页面上，由部门中任意一人答复即可。办件仍由对方部门办理。
 
+  work.item-review-wanted:
+    subject: "事项的修改等待审核：{{ item }}"
+    body: |
+      同事提交了“{{ item }}”的修改。
+
+      请查看改了什么，同意发布或者退回。有一位同事审核即可。
+
   work.item-published:
     subject: "事项的修改已发布：{{ item }}"
     body: |

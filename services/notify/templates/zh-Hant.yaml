@@ -244,6 +244,13 @@ events:
 
       問題和答覆期限在辦件頁面上，由部門中任何一人答覆即可。辦件仍由對方部門辦理。
 
+  work.item-review-wanted:
+    subject: "事項的修改等待審核：{{ item }}"
+    body: |
+      同事提交了「{{ item }}」的修改。
+
+      請查看改了什麼，同意發佈或者退回。有一位同事審核即可。
+
   work.item-published:
     subject: "事項的修改已發佈：{{ item }}"
     body: |

@@ -32,7 +32,7 @@ from services.cases.catalogue.source.question_compiler import KEYWORDS, defaults
 from services.cases.catalogue.source.question_validation import errors_of_questions
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
-from services.cases.catalogue.validation import formula_checks, item_rules, rules, unprovided_documents
+from services.cases.catalogue.validation import formula_checks, item_rules, rules, step_warnings, unprovided_documents
 from services.cases.catalogue.validation.changed_parts import find_changes
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.memoized_validator import memoized_validator
@@ -218,7 +218,7 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     if "parts" in source and (errors := list(_errors_of_parts(code, source["parts"]))):
         # a malformed source gets no proposal, so there these are only a consequence
         raise BrokenCatalogue([] if found else errors)
-    report.warnings += _as_errors(code, [*_unsplit_lists(source), *_too_slow_steps(source)])
+    report.warnings += _as_errors(code, _unsplit_lists(source))
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
         report.errors += [item_error(code, f"$.{key}", "missing-limit", name=key) for key in missing]
@@ -237,6 +237,8 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     for error in _errors_of_description(description):
         if removed.isdisjoint(_WORD.findall(error.translations.get("zh-Hans", error.reason))):
             report.errors.append(_in_words_of_source(_with_proposal(replace(error, item=code), words, names), source))
+    if "parts" not in source and "promised_days" in source and all(error.item != code for error in report.errors):
+        report.warnings += step_warnings.list_warnings(description | {"code": code})
     _add_description(report, description | {"code": code})
 
 
@@ -284,14 +286,6 @@ def _unsplit_lists(part: dict[str, Any], keys: Keys = ()) -> Iterator[Violation]
             case list() if key == "steps":
                 for index, step in enumerate(value, FIRST_OWN if is_plain(value) else 0):
                     yield from _unsplit_lists(step, (*keys, key, index)) if isinstance(step, dict) else ()
-
-
-def _too_slow_steps(source: Source) -> Iterator[Violation]:
-    """Only a plain list is checked, because there every case passes every step."""
-    steps = [each for each in source.get("steps", ()) if isinstance(each, dict)]
-    days = sum(each.get("min_days", 0) for each in steps)
-    if days and is_plain(steps) and days >= source.get("promised_days", days + 1):
-        yield Violation(("promised_days",), localize("always-late", days=str(days)))
 
 
 def _errors_of_description(description: Description) -> list[ItemError]:

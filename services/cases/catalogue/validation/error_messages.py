@@ -328,6 +328,31 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "只有受理之後、作出決定之前的環節才能設條件，而且流程不能有分支",
         "only a step between the acceptance and the decision can have a condition, and only if steps do not branch",
     ),
+    "fee-without-step": (
+        "这个事项收费，但没有让申请人缴费的环节（by: applicant）",
+        "這個事項收費，但沒有讓申請人繳費的環節（by: applicant）",
+        "the service has a fee, but no step in which the applicant pays (by: applicant)",
+    ),
+    "step-unstaffed": (
+        "办理“{step}”的部门在本区划没有审批人员。请换一个部门，或者请运维人员先添加人员",
+        "辦理「{step}」的部門在本區劃沒有審批人員。請換一個部門，或者請運維人員先添加人員",
+        "the department of “{step}” has no officer for this region; choose another, or ask the operators to add one",
+    ),
+    "region-in-bundle": (
+        "“{bundle}”还包含要移除的区县的事项，请先修改它",
+        "「{bundle}」還包含要移除的區縣的事項，請先修改它",
+        "“{bundle}” still includes the service of the removed district; change that first",
+    ),
+    "scheduled-overlap": (
+        "定于 {day} 发布的修改也改了这里，以后发布的那一次为准",
+        "定於 {day} 發佈的修改也改了這裏，以後發佈的那一次為準",
+        "the change for {day} also sets this; whichever is published later wins",
+    ),
+    "scheduled-broken": (
+        "这次修改与定于 {day} 发布的修改有矛盾，后一次将无法发布",
+        "這次修改與定於 {day} 發佈的修改有矛盾，後一次將無法發佈",
+        "this contradicts the change for {day}, so the later of them will not be published",
+    ),
     "step-endless": (
         "从这个步骤走不到结束：{path}",
         "從這個步驟走不到結束：{path}",

@@ -5,19 +5,21 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Sequence
 
-from onehall.contracts.responses.item_editing import Problem
+from onehall.contracts.responses.item_editing import Problem, Source
 from services.cases.catalogue import backward_compatibility
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
-from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.in_memory import WITHDRAWN, ServiceItem
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.publishing import Plan, plan_edits
 from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import queries
 from services.cases.item_editing.domain import Draft
+from services.cases.item_editing.review import districts
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.store import as_json
 from services.cases.item_editing.validation_errors import as_problems, problems_across
@@ -26,7 +28,11 @@ from services.cases.item_editing.validation_errors import as_problems, problems_
 def basis_of(tx: Transaction, draft: Draft) -> str:
     """Opening and closing add versions, but leave the source, and so an approval, as it is."""
     published = queries.published(tx, draft.code)
-    return hashlib.sha256(as_json(published.source if published else None).encode()).hexdigest()
+    return digest(published.source if published else None)
+
+
+def digest(source: Source | None) -> str:
+    return hashlib.sha256(as_json(source).encode()).hexdigest()
 
 
 def has_errors(problems: Sequence[Problem]) -> bool:
@@ -39,7 +45,12 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
     # the catalogue in memory may be a moment behind
     published = {code: tx.item(code, version) for code, version in catalogue_store.list_published(tx.session)}
     sources = [each.source for each in drafts]
-    found = problems_across(sources, [each.description for each in published.values()], link_store.load(tx.session))
+    removed = [code for draft in drafts for code in districts.list_removed(draft, queries.published(tx, draft.code))]
+    descriptions = {code: item.description for code, item in published.items()}
+    descriptions |= {code: descriptions[code] | {WITHDRAWN: {}, "online": False} for code in removed}
+    if removed and (errors := list(districts.list_errors(drafts[0], removed, published))):
+        return None, as_problems(sources[0], errors)
+    found = problems_across(sources, list(descriptions.values()), link_store.load(tx.session))
     problems = [each for of_source in found.values() for each in of_source]
     if has_errors(problems):
         return None, problems
@@ -49,6 +60,7 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
         return None, as_problems(sources[0], broken.errors)
     new = [each.description for each in plan.versions.values()]
     errors = [error for each in new for error in _errors_of_ownership(ServiceItem(each), published)]
+    errors += [error for description in new for error in _errors_of_staffing(tx, ServiceItem(description))]
     errors += bundle_updates.list_errors(tx.session, {item["code"]: item for item in new})
     for draft in drafts:
         if split_by_region(draft.source).keys() <= plan.skipped.keys():
@@ -59,6 +71,15 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
         return None, as_problems(sources[0], errors)
     warnings = as_problems(sources[0], backward_compatibility.array_warnings(tx.session, new, tx.now))
     return plan, [*problems, *(each | {"is_warning": True} for each in warnings)]
+
+
+def _errors_of_staffing(tx: Transaction, item: ServiceItem) -> Iterator[ItemError]:
+    for index, step in enumerate(item.procedure.steps.values()):
+        department = item.procedure.department_of(step)
+        if department != item.department and not staffing.has_officer(tx.session, tx.places, department, item.region):
+            yield item_error(
+                item.code, f"$.steps[{index}].department", "step-unstaffed", step=item.step_name(step.code)
+            )
 
 
 def _errors_of_ownership(item: ServiceItem, published: dict[str, ServiceItem]) -> Iterator[ItemError]:

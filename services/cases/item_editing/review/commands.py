@@ -16,19 +16,22 @@ from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
-from onehall.contracts.events import ItemReviewEnded
+from onehall.contracts.events import ItemReviewEnded, ItemReviewWanted
 from onehall.contracts.responses.item_editing import Problem, Status
 from onehall.contracts.responses.item_review import MAX_DAYS_AHEAD, MAX_REASON
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.source import publishing
+from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing import queries
+from services.cases.item_editing import access, queries
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.domain import Draft
-from services.cases.item_editing.review import bundle_reviews, checks
+from services.cases.item_editing.review import bundle_reviews, checks, districts, scheduled_changes
 from services.cases.item_editing.review.domain import Review
-from services.cases.item_editing.review.queries import list_actions, require_readable
+from services.cases.item_editing.review.queries import list_actions, list_scheduled_actions, require_readable
+from services.cases.item_editing.validation_errors import as_problems
 from services.cases.rules.validation import field_error, require_text
 
 PUBLISH: Final = "item.publish"
@@ -45,6 +48,10 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
     catalogue_store.lock(tx.session)
     drafts.lock(tx.session, code)
     draft = queries.find(tx, code)
+    for change in scheduled_changes.list_changes(tx.session, code):
+        if change.revision == revision:
+            _stop(tx, change, draft, action, reason)
+            return queries.find(tx, code).status
     if revision != draft.revision or draft.status not in _STATUSES.get(action, drafts.IN_REVIEW):
         raise TextChanged("item", code, draft.revision)
     if action not in list_actions(tx, draft, queries.published(tx, code)):
@@ -60,13 +67,14 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
             for each in bundle_reviews.origins(tx, draft):
                 drafts.set_status(tx.session, each.code, "draft")
                 bundle_reviews.update_bundles(tx, each)
+    if any(change.revision == revision for change in scheduled_changes.list_changes(tx.session, code)):
+        return "approved"
     stored = drafts.load(tx.session, code)
     return stored.status if stored else "unchanged"
 
 
 def send_back(tx: Transaction, draft: Draft, reason: str) -> None:
-    if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
-        raise InvalidInput([field_error("/reason", "required", True)])
+    cleaned = _require_reason(reason)
     for each in bundle_reviews.origins(tx, draft):
         _end(tx, each, "returned", reason=cleaned)
         bundle_reviews.update_bundles(tx, each)
@@ -83,19 +91,91 @@ def publish_if_ready(tx: Transaction, code: str) -> None:
         drafts.lock(tx.session, each.code)
     group = [draft, *bundle_reviews.companions(tx, draft)]
     plan, problems = checks.check(tx, group)
-    if plan is None:
+    if plan is not None:
+        if not all(_is_ready(tx, each) for each in group):
+            _schedule(tx, group)
+            return
+        problems = _publish(tx, group, plan)
+    if problems:
         for each in (each for each in group if each.status == "approved"):
             _end(tx, each, "failed", problems=problems)
         for each in group:
             bundle_reviews.update_bundles(tx, each)
-    elif all(_is_ready(tx, each) for each in group):
-        publishing.apply(tx.session, plan, tx.now)
-        for each in group:
-            review = Review.of(each)
-            what = f"published as edited by {', '.join(each.authors)}"
-            change_log.record(tx.session, "item", each.code, what, review.approved_by or tx.actor.subject)
-            drafts.close(tx.session, each.code)
-            _notify(tx, each, review, "published")
+
+
+def publish_due(tx: Transaction, code: str) -> None:
+    """Check and publish the changes of an item whose day has come."""
+    catalogue_store.lock(tx.session)
+    drafts.lock(tx.session, code)
+    while change := _find_due(tx, code):
+        plan, problems = checks.check(tx, [change])
+        if plan is not None:
+            problems = _publish(tx, [change], plan)
+        if problems:
+            review = replace(Review.of(change), ended="failed", problems=problems)
+            scheduled_changes.stop(tx, change, review)
+            _notify(tx, change, review, "failed")
+    publish_if_ready(tx, code)
+
+
+def _find_due(tx: Transaction, code: str) -> Draft | None:
+    changes = scheduled_changes.list_changes(tx.session, code)
+    return next((change for change in changes if not Review.of(change).ended and _is_ready(tx, change)), None)
+
+
+def _schedule(tx: Transaction, group: Sequence[Draft]) -> None:
+    """Free the draft if it waits only for its day. Drafts that are published together have to stay as they are."""
+    draft, *companions = group
+    published = queries.published(tx, draft.code)
+    if companions or published is None or bundle_reviews.awaited(tx, draft):
+        return
+    # Version skew with 0.5: its replicas publish only drafts.
+    if feature_gates.is_finished(tx.session, "0.6.0"):
+        scheduled_changes.add(tx, draft, published)
+
+
+def _publish(tx: Transaction, group: Sequence[Draft], plan: publishing.Plan) -> list[Problem]:
+    """Publish checked drafts, or return why a district cannot be withdrawn or restored."""
+    replaced = [(draft, published) for draft in group if (published := queries.published(tx, draft.code))]
+    try:
+        with tx.session.begin_nested():
+            for draft, published in replaced:
+                districts.restore_added(tx, draft, published, Review.of(draft).approved_by)
+            publishing.apply(tx.session, plan, tx.now)
+            for draft, published in replaced:
+                districts.withdraw_removed(tx, draft, published, Review.of(draft).approved_by)
+    except BrokenCatalogue as broken:
+        return as_problems(group[0].source, broken.errors)
+    for draft in group:
+        review = Review.of(draft)
+        what = f"published as edited by {', '.join(draft.authors)}"
+        change_log.record(tx.session, "item", draft.code, what, review.approved_by or tx.actor.subject)
+        if draft.revision == drafts.get_revision(tx.session, draft.code):
+            drafts.close(tx.session, draft.code)
+        else:
+            scheduled_changes.remove(tx.session, draft)
+        _notify(tx, draft, review, "published")
+    for _, published in replaced:
+        scheduled_changes.follow_publication(tx, published)
+    return []
+
+
+def _stop(tx: Transaction, change: Draft, draft: Draft, action: str, reason: str) -> None:
+    if action not in ("return", "take-back"):
+        raise TextChanged("item", draft.code, draft.revision)
+    if action not in list_scheduled_actions(tx, change, draft):
+        raise NotPermitted("review_items")
+    review = Review.of(change)
+    if action == "return":
+        review = replace(review, ended="returned", reason=_require_reason(reason))
+        _notify(tx, change, review, "returned")
+    scheduled_changes.stop(tx, change, replace(review, ended=review.ended or "taken-back"))
+
+
+def _require_reason(reason: str) -> str:
+    if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
+        raise InvalidInput([field_error("/reason", "required", True)])
+    return cleaned
 
 
 def mark_guide_seen(tx: Transaction, code: str, digest: str) -> None:
@@ -115,6 +195,19 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
     review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
     review = replace(review, awaited=bundle_reviews.list_to_agree(tx, draft))
     drafts.set_status(tx.session, draft.code, "submitted" if plan else "draft", asdict(review))
+    # Version skew with 0.5: its `notify` cannot read the event.
+    if plan and feature_gates.is_finished(tx.session, "0.6.0"):
+        waiting = [companion for companion in bundle_reviews.companions(tx, draft) if companion.status == "submitted"]
+        for submitted in (draft, *waiting):
+            _notify_reviewers(tx, submitted)
+
+
+def _notify_reviewers(tx: Transaction, draft: Draft) -> None:
+    published = queries.published(tx, draft.code)
+    regions = access.list_changed_regions(published.source if published else None, draft.source)
+    for account in staffing.list_officers(tx.session, tx.places, draft.department, regions):
+        if account not in (*draft.authors, tx.actor.subject):
+            outbox.add(tx.session, ItemReviewWanted(str(uuid.uuid4()), account, draft.code), sequence=1, actor=tx.actor)
 
 
 def _approve(tx: Transaction, draft: Draft, day: str) -> None:

@@ -7,7 +7,14 @@ from typing import Any
 
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.responses.item_editing import Problem
-from onehall.contracts.responses.item_review import ChangedGuide, Comparison, Description, ItemReview, Names
+from onehall.contracts.responses.item_review import (
+    ChangedGuide,
+    Comparison,
+    Description,
+    ItemReview,
+    Names,
+    ScheduledChange,
+)
 from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue.document_kinds import document_kinds_of
 from services.cases.catalogue.errors import BrokenCatalogue
@@ -17,13 +24,13 @@ from services.cases.catalogue.source.publishing import plan_edits
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries
 from services.cases.item_editing.domain import Draft
-from services.cases.item_editing.review import bundle_reviews
+from services.cases.item_editing.review import bundle_reviews, districts, scheduled_changes
 from services.cases.item_editing.review.changed_answers import describe_changed_answers
 from services.cases.item_editing.review.checks import has_errors
 from services.cases.item_editing.review.domain import Review
 from services.cases.item_editing.review.impact import impact_of
 from services.cases.item_editing.store import as_json
-from services.cases.item_editing.validation_errors import as_problems
+from services.cases.item_editing.validation_errors import as_problems, problems_of
 
 
 def require_readable(tx: Transaction, code: str) -> Draft:
@@ -48,6 +55,15 @@ def list_actions(tx: Transaction, draft: Draft, published: Draft | None) -> list
     return ["approve", "return"] if draft.status == "submitted" else ["return"]
 
 
+def list_scheduled_actions(tx: Transaction, change: Draft, draft: Draft) -> list[str]:
+    """Any editor can make a stopped change the draft again, once there is no other."""
+    if not _is_permitted(access.require_may_change, tx.actor, change.base, change.source):
+        return []
+    if Review.of(change).ended:
+        return ["take-back"] if draft.status == "unchanged" and access.is_editor(tx.actor) else []
+    return ["take-back"] if tx.actor.subject in change.authors else ["return"]
+
+
 def get_review(tx: Transaction, code: str) -> ItemReview:
     """The check across items does not run here. Its last findings are stored with the review."""
     draft = require_readable(tx, code)
@@ -61,16 +77,25 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
     companions = bundle_reviews.companions(tx, draft) if is_changed else []
     awaited = [each.department for each in companions if each.status != "approved"]
     awaited += [code for each in (draft, *companions) if is_changed for code in bundle_reviews.awaited(tx, each)]
+    changes = scheduled_changes.list_changes(tx.session, draft.code)
+    scheduled = [_describe_scheduled(tx, change, draft, published, before) for change in changes]
+    problems = errors or list(review.problems) or view["problems"]
+    if published and after:
+        problems = [*problems, *scheduled_changes.list_warnings(draft, published, changes)]
+    described = [item.description for item in (*before.values(), *after.values())]
+    described += [comparison["after"] for change in scheduled for comparison in change["items"]]
     return {
         "draft": view,
+        "scheduled": scheduled,
+        "removed_regions": [before[code].region for code in districts.list_removed(draft, published)],
         "name": draft.source.get("name", draft.code),
         "may_edit": _is_permitted(access.require_editor, tx.actor),
         "actions": list_actions(tx, draft, published),
-        "problems": errors or list(review.problems) or view["problems"],
+        "problems": problems,
         "items": _comparisons(before, after),
         "meanwhile": _comparisons(begun, before) if is_outdated else [],
         "guide": _changed_guide(tx, draft.code),
-        "names": names_in(tx, [each.description for each in (*before.values(), *after.values())]),
+        "names": names_in(tx, described),
         "impact": impact_of(tx, before, after) if before and after else None,
         "answers": describe_changed_answers(tx, draft.source, before, after),
         "publish_on": review.publish_on,
@@ -78,6 +103,26 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
         "reason": review.reason,
         "companions": [each.source.get("name", each.code) for each in companions],
         "awaited": sorted(set(awaited)),
+    }
+
+
+def _describe_scheduled(
+    tx: Transaction, change: Draft, draft: Draft, published: Draft | None, before: Mapping[str, ServiceItem]
+) -> ScheduledChange:
+    review = Review.of(change)
+    after: dict[str, ServiceItem] = {}
+    problems = problems_of(change.source)
+    if not has_errors(problems):
+        after, problems = _compile(tx, change)
+    return {
+        "revision": change.revision,
+        "publish_on": review.publish_on,
+        "is_stopped": bool(review.ended),
+        "reason": review.reason,
+        "problems": [problem for problem in problems or review.problems if not problem["is_warning"]],
+        "items": _comparisons(before, after),
+        "removed_regions": [before[code].region for code in districts.list_removed(change, published)],
+        "actions": list_scheduled_actions(tx, change, draft),
     }
 
 

@@ -21,4 +21,4 @@ class ItemReviewEntrypoints(CasesBase):
 
     @on_due(commands.PUBLISH)
     def on_item_publication_due(self, session: Session, due: Due) -> None:
-        commands.publish_if_ready(self.within(session), due.data["code"])
+        commands.publish_due(self.within(session), due.data["code"])

@@ -68,6 +68,15 @@ class Parks:
         assert self.act("eve", "submit") == "submitted", self.page("eve")
         assert self.act("otto", "approve", day) == ("approved" if day else "unchanged")
 
+    def stop(self, who, action, reason=""):
+        [change] = self.call(who, "get_item_review", self.code)["scheduled"]
+        self.call(who, "review_item_draft", self.code, action, change["revision"], "", reason)
+
+    def appoint(self, account, department, hall=None):
+        insert = "INSERT INTO staff_posts (account, roles, department, hall, changed_at) VALUES (:a, :r, :d, :h, now())"
+        with self.database.transaction() as session:
+            session.execute(text(insert), {"a": account, "r": ["officer"], "d": department, "h": hall})
+
     def item(self):
         return self.call("ann", "get_item", self.code)
 
@@ -88,6 +97,7 @@ class Parks:
     def notified(self, outcome):
         with self.database.transaction() as session:
             events = [json.loads(each)["data"] for each in session.execute(text("SELECT body FROM outbox")).scalars()]
+        events = [event for event in events if "notice" in event]
         return {each["account"] for each in events if (each.get("item"), each.get("outcome")) == (self.code, outcome)}
 
     def wait(self, days):
@@ -203,13 +213,85 @@ def test_what_has_become_wrong_by_its_day_is_not_published_and_both_are_notified
 
 def test_taking_back_ends_the_approval_for_its_day(parks):
     parks.publish(in_days(2), fee=5)
-    parks.act("eve", "take-back")
+    parks.stop("eve", "take-back")
     parks.publish(in_days(5), fee=6)
     parks.wait(2)
     assert parks.item()["fee"]["amount"] == "20"
     parks.call("sue", "set_items_online", False, parks.code)
     parks.wait(5)
     assert (parks.item()["fee"]["amount"], parks.item()["online"]) == ("6", False)
+
+
+def test_a_scheduled_change_neither_blocks_nor_undoes_others(parks):
+    parks.publish(in_days(30), fee=5)
+    assert "费用：20元 → 5元" in parks.page("otto")
+    assert "另有定时发布的修改" in parks.page("eve", "service")
+    parks.edit(promised_days=2, fee=10)
+    assert "发布的修改也改了这里" in parks.page("eve")
+    parks.publish()
+    assert (parks.item()["fee"]["amount"], parks.item()["promised_days"]) == ("10", 2)
+    parks.edit(statutory_days=15)
+    parks.act("eve", "submit")
+    parks.wait(30)
+    item = parks.item()
+    assert (item["fee"]["amount"], item["promised_days"], item["statutory_days"]) == ("5", 2, 20)
+    assert parks.act("otto", "approve") == "unchanged"
+    assert (parks.item()["fee"]["amount"], parks.item()["statutory_days"]) == ("5", 15)
+
+
+@pytest.mark.parametrize("outcome", ["returned", "failed"])
+def test_a_stopped_change_waits_until_the_other_draft_is_finished(parks, outcome):
+    parks.publish(in_days(2), promised_days=15)
+    if outcome == "failed":
+        parks.edit(statutory_days=10)
+        assert "后一次将无法发布" in parks.page("eve")
+        parks.publish()
+    parks.edit(fee=5)
+    if outcome == "returned":
+        parks.stop("otto", "return", "文件还没有下发")
+    parks.wait(2)
+    assert "eve" in parks.notified(outcome)
+    assert "已停止" in parks.page("eve")
+    with pytest.raises(NotPermitted):
+        parks.stop("eve", "take-back")
+    parks.publish()
+    parks.stop("eve", "take-back")
+    source = parks.draft()["source"]
+    assert (source["promised_days"], source["fee"], parks.item()["promised_days"]) == (15, 5, 3)
+
+
+def test_steps_need_officers_and_time_and_the_competent_reviewers_are_notified(parks):
+    parks.appoint(f"near-{parks.code}", parks.department)
+    parks.appoint(f"far-{parks.code}", parks.department, "chengdu-centre")
+    other = f"{parks.department}-police"
+    parks.appoint(f"far-{other}", other, "chengdu-centre")
+    parks.edit(steps=[{"name": "公示", "min_days": 5, "department": other}, "审批"])
+    assert "procedure?at=promised_days" in parks.html("eve", do="submit")
+    assert parks.draft()["status"] == "draft"
+    parks.edit(promised_days=10)
+    assert "办理“公示”的部门在本区划没有审批人员" in parks.page("eve", do="submit")
+    assert "procedure?at=steps&amp;at=0&amp;at=department" in parks.html("eve")
+    assert not parks.notified(None)
+    parks.appoint(f"near-{other}", other)
+    assert "没有让申请人缴费的环节" in parks.page("eve", do="submit")
+    assert parks.notified(None) == {f"near-{parks.code}"}
+
+
+def test_removing_a_district_withdraws_it_and_adding_it_brings_it_back(parks):
+    sibling = f"{parks.code}-510104"
+    parks.publish(regions={"510104": {}, "511603": {}}, online=True)
+    number = parks.call("ann", "submit_case", sibling, parks.example)["number"]
+    parks.edit(regions={"511603": {}})
+    page = parks.page("eve", do="submit")
+    assert "下线。在办的办件照常办理" in page
+    assert sibling not in page
+    parks.act("otto", "approve")
+    with pytest.raises(ItemNotOnline):
+        parks.call("bob", "submit_case", sibling, parks.example)
+    parks.call("otto", "act_on_case", number, "accept")
+    parks.publish(regions={"510104": {"promised_days": 1}})
+    item = parks.call("ann", "get_item", sibling)
+    assert (item["online"], item["promised_days"]) == (True, 1)
 
 
 def test_an_import_keeps_the_edit_and_its_difference_is_shown(parks):
@@ -289,7 +371,7 @@ def test_a_required_document_that_nobody_provides_is_refused_in_the_editor_and_n
     assert "平台调取不到“户口簿”" in parks.page("eve")
 
     path = tmp_path / f"{parks.code}.yaml"
-    path.write_text(json.dumps(parks.guide | {"documents": documents}))
+    path.write_text(json.dumps(parks.guide | {"documents": documents, "fee": 0}))
     report = check_files([path], [])
     assert not report.errors
     assert [warning.json_path for warning in report.warnings] == ["$.documents[0].source"]

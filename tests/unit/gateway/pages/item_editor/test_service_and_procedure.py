@@ -86,3 +86,20 @@ def test_what_has_no_field_is_shown_and_stays() -> None:
     assert drafts.source == drafts.history[0] | changed
     assert [keys for keys, _ in drafts.errors] == [["channels"]]
     assert not re.search(r"item-(field|option|card)\.", page.html + drafts.open("procedure").html)
+
+
+def test_a_step_gets_its_conditions_and_a_fee_its_steps() -> None:
+    inspection = {"name": "核查", "asks": {"passed": {"title": "是否合格", "kind": "yes-no"}}}
+    drafts = Drafts(
+        asks={"树": {"ancient": {"title": "是否古树", "kind": "yes-no"}}}, steps=[inspection, "审批"], fee=20
+    )
+    page = drafts.open("procedure", "step-0")
+    assert "没有让申请人缴费的环节" in page.html
+    page = page.send({"step-0.if": '{"ancient": true}', "step-0.not_passed.if": '{"passed": false}'})
+    assert "没有让申请人缴费的环节" not in page.send(do="steps:fee").html
+    steps = compile_source(drafts.source, online=True)[0]["steps"][3:7]
+    assert [step["role"] for step in steps] == ["officer", "officer", "applicant", "officer"]
+    assert (steps[0]["only_if"], steps[0]["not_passed"]) == ({"ancient": [True]}, {"only_if": {"passed": [False]}})
+    drafts.open("procedure", "step-0").send({"step-0.not_passed.if.passed": []})
+    assert "not_passed" not in compile_source(drafts.source, online=True)[0]["steps"][3]
+    assert drafts.errors == []
