@@ -60,6 +60,7 @@ class CaseView(TypedDict):
     awaits_applicant: NotRequired[bool]
     question: NotRequired[str]
     step_ends_from: NotRequired[str]
+    collection: NotRequired[str]
     # whom the case is about
     named: NotRequired[str | None]
     # for staff and departments' systems

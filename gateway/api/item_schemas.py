@@ -135,7 +135,14 @@ class ItemResult(BaseModel):
     hand_back: bool | None = Field(default=None, description="whether the office takes back the earlier paper")
     one_per_holder: bool | None = None
     delivery: list[str] | None = None
+    collection: str | None = Field(
+        default=None, description="when a paper can be collected: `at-approval` (if null), `announced` or `none`"
+    )
     valid_months: int | None = None
+    validity: dict[str, str] | None = Field(
+        default=None, description="the fields of the form that are its first day (`from`) and its last one (`until`)"
+    )
+    annex: list[str] | None = Field(default=None, description="the columns that it prints, each as `group.column`")
     renewable_days_before_end: int | None = Field(
         default=None, description="how many days before its end it can be renewed; 30 if null"
     )

@@ -6,7 +6,7 @@
 #let quiet = rgb("#484949")
 #let margin = (x: 24mm, top: 26mm, bottom: 30mm)
 
-#set document(title: said.title, author: said.department, date: datetime(..said.day))
+#set document(title: (said.service, said.title).filter(part => part != none).join(" "), author: said.department, date: datetime(..said.day))
 #set text(
   font: said.fonts,
   lang: said.lang,
@@ -31,6 +31,9 @@
 
 #let opening = {
   align(center, text(size: 12pt, weight: "bold", said.department))
+  if said.service != none {
+    align(center, block(above: 6mm, broken(text(size: 15pt, weight: "bold", fill: brand, said.service))))
+  }
   heading(level: 1, said.title)
   align(center, text(fill: quiet)[#said.number-label #said.number])
   v(4mm)
@@ -64,13 +67,13 @@
   } else {
     rows(said.rows)
   }
+  if said.valid != none { block(above: 5mm, inset: (x: 3mm), sticky: true, text(weight: "bold", said.valid)) }
   for (at, part) in said.parts.enumerate(start: 1) {
     heading(level: 2, part.title)
     for (number, line) in part.lines.enumerate(start: 1) {
       block(sticky: at == said.parts.len() and number == part.lines.len(), broken(par(line)))
     }
   }
-  if said.valid != none { block(above: 5mm, inset: (x: 3mm), sticky: true, text(weight: "bold", said.valid)) }
 }
 
 // gateway/official_seals/seal_position.py finds the date and puts the seal over it: 40 mm wide, from 32 mm above the middle of
@@ -103,4 +106,18 @@
   body(has-pages)
   if not has-pages { v(1fr) }
   closing
+}
+
+#if said.annex.len() > 0 { pagebreak() }
+#for annex in said.annex {
+  heading(level: 2, annex.title)
+  set text(size: 9pt)
+  set par(leading: 0.65em)
+  table(
+    columns: (auto, ..annex.columns.slice(1).map(_ => 1fr)),
+    inset: 2mm,
+    stroke: 0.5pt + luma(190),
+    table.header(..annex.columns.map(title => table.cell(fill: rgb(said.pale), broken(text(weight: "bold", fill: brand, title))))),
+    ..annex.rows.flatten().map(broken)
+  )
 }

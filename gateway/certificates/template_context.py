@@ -12,11 +12,13 @@ import segno
 from chassis.domain import site_colour
 from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
+from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED
 from onehall.contracts.questions import decimals
 
 _FONTS: Final = {"zh-Hans": ("SC", "TC"), "zh-Hant": ("TC", "SC"), "en": ("SC", "TC")}
 _LOCALES: Final = {"zh-Hans": ("zh", "cn"), "zh-Hant": ("zh", "hk"), "en": ("en", "gb")}
 _LONG_TITLE: Final = 24
+_MAX_COLUMNS: Final = 5
 
 
 def template_data(
@@ -31,6 +33,7 @@ def template_data(
     return {
         **script_of(translate),
         "title": title,
+        "service": translate.pick(printed["item_name"]) if is_decision else None,
         "title-size": 18 if len(title) > _LONG_TITLE else 26,
         "department": department,
         "day": {"year": issued.year, "month": issued.month, "day": issued.day},
@@ -40,11 +43,14 @@ def template_data(
         "photo-alt": translate("result.photo"),
         "lines": [_opening(printed, translate, department), *_translation(printed, translate)],
         "columns": [translate("result.column-field"), translate("result.column-answer")],
-        "rows": in_words(printed["fields"], translate),
-        "parts": (_parts(printed, translate) if is_decision else []) + _file_part(printed, translate),
+        "rows": _rows(printed, translate),
+        "annex": _annex(printed, translate),
+        "parts": _holder_part(printed, translate)
+        + (_parts(printed, translate) if is_decision else [])
+        + _file_part(printed, translate),
         "issuer": translate("result.issued-by", department=department),
         "issued": date_line(printed, translate),
-        "valid": None if is_decision else _validity(printed, translate),
+        "valid": _validity(printed, translate),
         "verify": translate("result.verify-at"),
         "address": url,
         "shown-address": f"{base_url}/verify",
@@ -80,7 +86,46 @@ def _validity(printed: dict[str, Any], translate: Catalogue) -> str | None:
     if not printed["has_validity"]:
         return None
     until = printed["valid_until"]
+    if first := printed.get("valid_from"):
+        last = translate.day(until) if until else translate("result.always")
+        return translate("result.valid-between", first=translate.day(first), last=last)
+    if printed["form"] == "decision" and not until:
+        return None
     return translate("result.valid-until", day=translate.day(until)) if until else translate("result.valid-always")
+
+
+def _rows(printed: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+    """The line about validity has the first and the last day, so only a time of day needs a row too."""
+    days = printed.get("validity_fields", ())
+    fields = [field for field in printed["fields"] if field["name"] not in days or field["format"] == "day-time"]
+    rows = in_words(fields, translate)
+    if person := printed.get("person"):
+        rows.insert(0, (translate("result.holder"), person))
+    for table in printed.get("annex", ()):
+        rows.append((translate.pick(table["title"]), translate("result.see-annex", number=len(table["rows"]))))
+    return rows
+
+
+def _annex(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+    """A wide table is split, and each part repeats the numbers of the rows."""
+    tables = []
+    for table in printed.get("annex", ()):
+        title = translate("result.annex", title=translate.pick(table["title"]))
+        texts = [{cell["name"]: answer_in_words(cell, translate) for cell in row} for row in table["rows"]]
+        for start in range(0, len(table["columns"]), _MAX_COLUMNS):
+            columns = table["columns"][start : start + _MAX_COLUMNS]
+            heads = [translate("result.row-number"), *(translate.pick(column["title"]) for column in columns)]
+            rows = []
+            for number, row in enumerate(texts, 1):
+                rows.append([str(number), *(row.get(column["name"], "—") for column in columns)])
+            tables.append({"title": title, "columns": heads, "rows": rows})
+    return tables
+
+
+def _holder_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+    if printed.get("person") is None:
+        return []
+    return [{"title": translate("result.holder"), "lines": [translate("result.held-by-person")]}]
 
 
 def _department(printed: dict[str, Any], translate: Catalogue) -> str:
@@ -112,9 +157,22 @@ def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]
         parts.append({"title": translate("result.legal-basis"), "lines": [basis]})
     if is_refused:
         parts.append({"title": translate("result.review"), "lines": [translate("result.review-ways")]})
-    elif name := translate.pick(printed["result_name"]):
-        parts.append({"title": translate("result.on-paper"), "lines": [translate("result.on-paper-hint", name=name)]})
+    elif printed.get("collection") == PAYMENT:
+        parts.append({"title": translate("result.payment"), "lines": [translate("result.payment-hint")]})
+    elif lines := _collection_lines(printed, translate):
+        parts.append({"title": translate("result.on-paper"), "lines": lines})
     return parts
+
+
+def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str]:
+    name = translate.pick(printed["result_name"])
+    if not name or printed.get("collection") == NONE:
+        return []
+    if printed.get("collection") == UNANNOUNCED:
+        return [translate("result.on-paper-unannounced")]
+    # Version skew with 0.5: its services name no ways.
+    ways = [way for way in ("counter", "post") if way in printed.get("delivery", ("counter",))]
+    return [translate(f"result.on-paper-{'-'.join(ways)}", name=name)] if ways else []
 
 
 def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:

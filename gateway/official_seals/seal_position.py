@@ -19,20 +19,28 @@ _FIXED: Final = (200, 124, 313, 237)
 
 
 def position_of(pdf: bytes, date_line: str) -> Place:
-    """Return the position for the seal on the last page. `date_line` is the line of the document that has its date.
+    """Return the position for the seal. It is before any annex. `date_line` is the line that has the date.
 
     The position is read from the PDF itself, since a retry sends the stored document, which release 0.4 may have made.
     """
     with closing(pypdfium2.PdfDocument(pdf)) as document:
-        pages = len(document)
-        page = document[pages - 1]
+        number = _find_closing_page(document)
+        page = document[number - 1]
         width = page.get_width()
         x, y = _middle_of(page.get_textpage(), date_line)
     if x < width / 2 and _FIXED[1] < y < _FIXED[3]:
         # the service may know this request already, and expects a retry to be the same
-        return Place(pages, *_FIXED)
+        return Place(number, *_FIXED)
     left, bottom = round(x - _SIZE / 2), round(y - _BELOW)
-    return Place(pages, left, bottom, left + _SIZE, bottom + _SIZE)
+    return Place(number, left, bottom, left + _SIZE, bottom + _SIZE)
+
+
+def _find_closing_page(document: pypdfium2.PdfDocument) -> int:
+    """The date stands beside the document's only link. Unlike a text, no cell of an annex can imitate that."""
+    for number in range(len(document), 0, -1):
+        if pypdfium2.raw.FPDFPage_GetAnnotCount(document[number - 1]):
+            return number
+    return len(document)
 
 
 def _middle_of(text: pypdfium2.PdfTextPage, line: str) -> tuple[float, float]:

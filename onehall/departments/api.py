@@ -208,7 +208,13 @@ class ItemResult(TypedDict):
     """whether the office takes back the earlier paper"""
     one_per_holder: NotRequired[bool | None]
     delivery: NotRequired[list[str] | None]
+    collection: NotRequired[str | None]
+    """when a paper can be collected: `at-approval` (if null), `announced` or `none`"""
     valid_months: NotRequired[int | None]
+    validity: NotRequired[dict[str, str] | None]
+    """the fields of the form that are its first day (`from`) and its last one (`until`)"""
+    annex: NotRequired[list[str] | None]
+    """the columns that it prints, each as `group.column`"""
     renewable_days_before_end: NotRequired[int | None]
     """how many days before its end it can be renewed; 30 if null"""
     fields: NotRequired[list[str] | None]
@@ -657,6 +663,9 @@ class Case(TypedDict):
     answer_by: str | None
     """the last day on which the applicant can answer"""
     delivered_by: str | None
+    collection: NotRequired[str | None]
+    """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
+    if there is no paper. Without it, the result is ready at the approval"""
     due: Due
     filed_hall: str | None
     """the hall where it was filed, if that is in another region"""
@@ -1015,6 +1024,19 @@ class StatedField(TypedDict):
     """the names of its choices"""
 
 
+class AnnexColumn(TypedDict):
+    name: str
+    title: LanguageText
+
+
+class AnnexTable(TypedDict):
+    name: str
+    title: LanguageText
+    columns: list[AnnexColumn]
+    rows: list[list[StatedField]]
+    """the cells of each row, without the empty ones"""
+
+
 class ResultSeal(TypedDict):
     state: Literal["sealed", "awaited", "on-request"]
     """`on-request` means that the first download lets the document be sealed"""
@@ -1046,9 +1068,13 @@ class ResultDetails(TypedDict):
     issued_on: str
     valid_until: str | None
     """the last day on which it is valid; null if it does not expire"""
+    valid_from: NotRequired[str | None]
+    """the first day on which it is valid, if it names one"""
+    is_not_yet_valid: NotRequired[bool]
+    """`valid_from` is still to come. `status` is `valid` then, so check both"""
     has_validity: NotRequired[bool]
-    """whether it states how long it is valid. A decision does not, nor a statement of a payment or an entry in a
-    register without a last day"""
+    """whether it states how long it is valid. A decision, a statement of a payment and an entry in a register do
+    so only with a first or a last day"""
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: str | None
     file_sha256: NotRequired[str | None]
@@ -1074,6 +1100,8 @@ class ResultDetails(TypedDict):
     """the verification code. Anybody who has it can verify the document. Empty if the code can no longer be read"""
     reason: NotRequired[str | None]
     """the reason for the decision"""
+    annex: NotRequired[list[AnnexTable]]
+    """the rows that the document prints in its annex"""
     seal: ResultSeal | None
     """the electronic seal of the issuer; null if there is no seal service, or the result has ended"""
     delivered_by: str | None
@@ -1274,9 +1302,10 @@ class EventFilter(TypedDict):
     case.evidence-requested, case.evidence-answered, case.evidence-overdue, case.evidence-used,
     case.form-corrected, case.declared, case.declaration-checked, case.declaration-overdue,
     evidence.requested, evidence.overdue, evidence.withdrawn, evidence.answer-refused, question.asked,
-    question.answered, step.returned, step.changed, case.rectification-opened, case.rectification-verified,
-    case.rectification-answered, case.rectification-settled, case.rectification-appealed,
-    case.rectification-disputed, case.rectification-returned, case.rectification-closed"""
+    question.answered, step.returned, step.changed, collection.announced, case.rectification-opened,
+    case.rectification-verified, case.rectification-answered, case.rectification-settled,
+    case.rectification-appealed, case.rectification-disputed, case.rectification-returned,
+    case.rectification-closed"""
     departments: NotRequired[list[str]]
     """the competent departments. If a department leaves this out, it gets its own events"""
     regions: NotRequired[list[str]]

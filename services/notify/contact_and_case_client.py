@@ -251,6 +251,7 @@ def _case_state(fields: dict[str, Any], names: Mapping[str, str]) -> CaseState:
         missing=tuple(dict(name) for name in fields.get("missing", ())),
         answer_by=_day(fields.get("answer_by")),
         due_on=_day(fields.get("due_on")),
+        collection=fields.get("collection"),
         delivery=tuple(fields.get("delivery", ())),
         valid_until=_day(fields.get("valid_until")),
         department=fields.get("department"),

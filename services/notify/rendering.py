@@ -61,6 +61,7 @@ class CaseState:
     - `missing`: the names of what the applicant was asked for, by locale. `answer_by` is the last day for it.
     - `due_on`: the day by which a decision was promised.
     - `delivery`: how the applicant can get the result. `valid_until` says how long the result is valid.
+    - `collection`: whether there is a paper to collect (`onehall.contracts.collection`).
     - `department_name` and `halls` (by their codes): who works on the case.
     - `progress_link`: shows the progress. `code`: rates a closed case. Nobody has to sign in for either.
     - `late_days`: how many working days have passed since the promised limit.
@@ -97,6 +98,7 @@ class CaseState:
     helpers: Mapping[str, str] = field(default_factory=dict)
     phone: str = ""
     has_postal_address: bool = False
+    collection: str | None = None
 
 
 SHARED: Final = "work.shared"
@@ -331,6 +333,7 @@ def _facts(case_state: CaseState, locale: str) -> dict[str, Any]:
         # until a case is accepted, its time limit is the one for the first check of the application
         "checked_by": _format_date(case_state.due_on if case_state.status == "submitted" else None, locale),
         "delivery": case_state.delivery,
+        "collection": case_state.collection,
         "valid_until": _format_date(case_state.valid_until, locale),
     }
 

@@ -327,6 +327,11 @@ class Case(BaseModel):
     handled_by: str | None = Field(description="the department that handles it now")
     answer_by: date | None = Field(description="the last day on which the applicant can answer")
     delivered_by: str | None
+    collection: str | None = Field(
+        default=None,
+        description="of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or"
+        " `payment` if there is no paper. Without it, the result is ready at the approval",
+    )
     due: Due
     filed_hall: str | None = Field(description="the hall where it was filed, if that is in another region")
     papers: str | None = Field(description="where the documents are now that were handed in there on paper")

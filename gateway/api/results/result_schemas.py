@@ -33,10 +33,14 @@ class _Result(BaseModel):
     department_name: LanguageText = Field(description="the name of the authority in whose name it was issued")
     issued_on: date
     valid_until: date | None = Field(description="the last day on which it is valid; null if it does not expire")
+    valid_from: date | None = Field(default=None, description="the first day on which it is valid, if it names one")
+    is_not_yet_valid: bool = Field(
+        default=False, description="`valid_from` is still to come. `status` is `valid` then, so check both"
+    )
     has_validity: bool = Field(
         default=True,
-        description="whether it states how long it is valid. A decision does not, nor a statement of a payment or an"
-        " entry in a register without a last day",
+        description="whether it states how long it is valid. A decision, a statement of a payment and an entry in a"
+        " register do so only with a first or a last day",
     )
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: datetime | None
@@ -112,7 +116,20 @@ class ResultSeal(BaseModel):
     fault: str | None = Field(description="why the seal service refuses it; only for officers")
 
 
+class AnnexColumn(BaseModel):
+    name: str
+    title: LanguageText
+
+
+class AnnexTable(BaseModel):
+    name: str
+    title: LanguageText
+    columns: list[AnnexColumn]
+    rows: list[list[StatedField]] = Field(description="the cells of each row, without the empty ones")
+
+
 class ResultDetails(Certificate):
+    annex: list[AnnexTable] = Field(default_factory=list, description="the rows that the document prints in its annex")
     seal: ResultSeal | None = Field(
         description="the electronic seal of the issuer; null if there is no seal service, or the result has ended"
     )

@@ -35,6 +35,7 @@ PLAIN: Final = (
     "release",
     "hand_back",
     "receive_papers",
+    "announce_collection",
 )
 """The actions for which the page has no field except a note."""
 

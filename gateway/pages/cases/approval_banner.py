@@ -10,6 +10,7 @@ from chassis.domain.case_responses import CaseFile
 from chassis.util import clock
 from gateway.i18n import Catalogue
 from gateway.pages.cases.next_step import is_replaced
+from onehall.contracts.collection import NOTHING_TO_COLLECT
 
 _SHOWN_FOR: Final = timedelta(days=30)
 """How long after an approval the page shows good wishes. People who open the case later want to see its present
@@ -57,6 +58,8 @@ def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner |
     is_sad = "death" in themes or (themes & _NEUTRAL and "child" not in themes)
     # nobody has chosen the occasion of these, and a funeral grant is a benefit like any other
     is_unknown = item.get("generated") or themes <= {"benefits", "others"}
+    # the texts say that the result is ready
+    is_unknown = is_unknown or file["case"].get("collection") in NOTHING_TO_COLLECT
     if is_sad or is_unknown or item["kind"] == _RULING or not item.get("result"):
         return None
     name = next(name for name, needed, _ in _OCCASIONS if needed <= themes)

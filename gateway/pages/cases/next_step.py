@@ -13,6 +13,7 @@ from gateway.pages.cases import action_forms, workflow_steps
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.evidence import fetched
 from gateway.web.appointment_text import appointment_of
+from onehall.contracts.collection import NOTHING_TO_COLLECT, READY
 
 _ANSWERS: Final = {"correct": "next.correct", "supply": "next.supply"}
 """The actions with which an applicant answers a request of staff, each with the key of its button's text."""
@@ -178,14 +179,18 @@ def _fetch(shown: Shown) -> NextStep | None:
         return NextStep(shown.translate("next.replaced", name=shown.translate.pick(result["name"])), is_wish=True)
     there = shown.file["result"]
     is_download = "download" in result.get("delivery", ())
-    if there and there.get("has_file") and not result["electronic"] and is_download:
+    if there and there.get("has_file") and not result["electronic"] and is_download and case.get("collection") != READY:
         # a kiosk redirects this to the page of the result, which says where to get the file
         return NextStep(shown.translate("result-file.ready"), shown.translate("result-file.get"), "/result/file")
-    is_online = there is not None and (result["electronic"] or is_download)
+    button = shown.translate(f"result.see-{there['form']}") if there else ""
+    if (collection := case.get("collection")) in NOTHING_TO_COLLECT:
+        return NextStep(shown.translate(f"collection.{collection}"), button, "/result", is_wish=True)
+    if result.get("delivery") == ["post"] and not result["electronic"]:
+        return NextStep(shown.translate("collection.post"), button, "/result", is_wish=True)
+    is_online = there is not None and (result["electronic"] or is_download) and collection != READY
     text = shown.translate(
         "next.result-online" if is_online else "next.result-paper", name=shown.translate.pick(result["name"])
     )
-    button = shown.translate(f"result.see-{there['form']}") if there else ""
     is_fetched_at = "counter" in result.get("delivery", ("counter",))
     return NextStep(text, button, "/result", is_fetched_at=is_fetched_at, is_wish=is_online)
 

@@ -14,6 +14,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import expected_on
 from gateway.web.tasks import read_tasks
+from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED
 from onehall.contracts.responses.tasks import QUESTION, STEP
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
@@ -51,10 +52,13 @@ _RULES: Final[tuple[_Rule, ...]] = (
     ("refused", lambda it: it.has(status="closed", decision="refused")),
     ("revoked", lambda it: it.has(status="closed") and it.last_event == "case.result-revoked"),
     ("replaced", lambda it: it.has(status="closed") and it.is_replaced),
+    ("payment", lambda it: it.has(status="closed") and it.case.get("collection") == PAYMENT),
+    ("approved", lambda it: it.has(status="closed") and it.case.get("collection") == NONE),
     ("fetched", lambda it: it.has(status="closed", delivered_by="counter")),
     ("posted", lambda it: it.has(status="closed", delivered_by="post")),
     ("downloaded", lambda it: it.has(status="closed", delivered_by="download")),
     ("result-under-way", lambda it: it.has(status="closed", papers="result-under-way")),
+    ("approved", lambda it: it.has(status="closed") and it.case.get("collection") == UNANNOUNCED),
     ("granted", lambda it: it.has(status="closed", decision="approved")),
     ("closed", lambda it: it.has(status="closed")),
     ("suspended", lambda it: it.has(status="suspended")),
@@ -83,7 +87,7 @@ def handover_of(file: CaseFile, translate: Catalogue) -> str | None:
     """Say where the result is, for a page whose heading already says "approved". Return an empty string while it waits
     to be collected, which the next step explains, and `None` for a case in any other state."""
     name = _state_of(file)
-    if name == "granted":
+    if name in ("granted", "approved"):
         return ""
     return translate(f"handover.{name}") if f"handover.{name}" in translate else None
 

@@ -13,6 +13,8 @@ from onehall.contracts.questions import conditional_documents
 Questions = dict[str, dict[str, Any]]
 
 OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
+PERIODS: Final = {"period": "date", "time-period": "day-time"}
+"""Each with the kind of its two answers."""
 NUMBERS: Final = ("number", "amount", "decimal", *OPERATIONS)
 
 

@@ -32,6 +32,7 @@ _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
     "handling": "handling",
+    "collection": "item-collection",
     "holder": "document-holder",
     "verified_identity": "verified-identity",
     "themes": "theme",

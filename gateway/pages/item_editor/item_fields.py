@@ -55,7 +55,7 @@ def sections_of_answers(e: Editing) -> dict[str, str]:
         code + end: title
         for title in e.get(("asks",), ())
         for code, question in conditions.questions_at(e, ("asks", title)).items()
-        for end in (("_from", "_to") if conditions.kind_of(question) in ("period", "time-period") else ("",))
+        for end in (("_from", "_to") if conditions.kind_of(question) in conditions.PERIODS else ("",))
     }
 
 
@@ -75,9 +75,23 @@ def answers(e: Editing, kind: str = "") -> dict[str, str]:
             found[code] = e.t.word("item-answer", code), "date" if code == "birth_date" else "text"
     for code, question in conditions.all_questions(e).items():
         title, own = chinese(question.get("title")), conditions.kind_of(question)
-        if own in ("period", "time-period"):
+        if own in conditions.PERIODS:
             for end in ("from", "to"):
-                found[f"{code}_{end}"] = e.t(f"item-answer.{end}", title=title), "date" if own == "period" else own
+                found[f"{code}_{end}"] = e.t(f"item-answer.{end}", title=title), conditions.PERIODS[own]
         elif own != "rows":
             found[code] = title, own
     return {code: title for code, (title, own) in found.items() if kind in ("", own)}
+
+
+def columns(e: Editing) -> dict[str, str]:
+    """Return the titles of all columns of rows, by `group.column`."""
+    found = {}
+    for section in e.get(("asks",), ()):
+        for code, group in conditions.questions_at(e, ("asks", section)).items():
+            for name, column in conditions.questions_at(e, ("asks", section, code, "rows")).items():
+                title = f"{chinese(group.get('title'))} › {chinese(column.get('title'))}"
+                if conditions.kind_of(column) in conditions.PERIODS:
+                    found |= {f"{code}.{name}_{end}": e.t(f"item-answer.{end}", title=title) for end in ("from", "to")}
+                else:
+                    found[f"{code}.{name}"] = title
+    return found

@@ -8,10 +8,11 @@ from functools import partial
 from typing import Any, Final
 
 from gateway import city
-from gateway.pages.item_editor import conditions, paste_parser, router_factory
+from gateway.pages.item_editor import conditions, paste_parser, result_validity, router_factory
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
     answers,
+    columns,
     fee_fields,
     field,
     holder_answers,
@@ -176,7 +177,7 @@ def _result(e: Editing) -> Iterator[Field]:
     documents = {code: chinese(e.get(("documents", code, "name"))) for code in e.rest(("documents",), ())}
     yield field(e, "result.name")
     yield field(e, "result.form", "select", options=forms, default="decision")
-    yield field(e, "result.valid_months", "number")
+    yield from result_validity.fields(e)
     yield field(e, "result.electronic", "flag")
     yield field(
         e,
@@ -187,9 +188,28 @@ def _result(e: Editing) -> Iterator[Field]:
         value=stated,
         write=write_stated,
     )
-    yield field(e, "result.delivery", "checks", options=options(e, "delivered-by.", "download counter post"))
+    if columns(e) or e.get(("result", "annex")):
+        yield field(e, "result.annex", "checks", options=columns(e))
+    yield from _delivery(e)
     yield field(e, "result.photo", "select", options={"": "–"} | documents, is_rare=True)
     yield field(e, "result.renewable_days_before_end", "number", is_rare=True)
+
+
+def _delivery(e: Editing) -> Iterator[Field]:
+    path = ("result", "collection")
+    is_electronic = e.get(("result", "electronic")) and e.get(("result", "form")) != "payment"
+    usual = "at-approval" if is_electronic or e.get(("result", "delivery")) else "announced"
+
+    def write_ways(ways: list[str]) -> None:
+        e.put(("result", "delivery"), ways or None)
+        if usual == "announced" and not e.get(("result", "electronic")):
+            # the compiler's default depends on the ways, but ticking one must not change the other field
+            e.put(path, e.get(path, usual))
+
+    ways = options(e, "delivered-by.", "download counter post")
+    yield field(e, "result.delivery", "checks", options=ways, write=write_ways)
+    times = options(e, "item-collection.", "announced at-approval none")
+    yield field(e, "result.collection", "select", options=times, value=e.get(path, usual))
 
 
 router = router_factory.router_of("procedure", cards)

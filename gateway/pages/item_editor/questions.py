@@ -12,6 +12,7 @@ from gateway.pages.item_editor import (
     formula_text,
     paste_parser,
     question_fields,
+    result_validity,
     router_factory,
     safeguards,
 )
@@ -184,7 +185,10 @@ def _paste(e: Editing, path: Path, text: str) -> str:
             path = ("asks", each)
             e.put(path, e.get(path, {}))
         else:
-            e.put((*path, code := e.new_code("q")), each)
+            code = e.new_code("q")
+            if path == result_validity.GRANTED:
+                code = result_validity.adopt_pasted(e, each) or code
+            e.put((*path, code), each)
             codes += [code, *each.get("rows", ())]
     if len(codes) == 1 and path[0] == "asks":
         return "-".join(map(str, ("question", *path[2:3], *codes)))

@@ -43,6 +43,15 @@ class StepChanged(CaseEvent):
     next_step: str
 
 
+class CollectionAnnounced(CaseEvent):
+    """The office has said that the paper of an approved case is ready at the counter.
+
+    The first word of its type is not `case`, so only a subscription that names it gets it.
+    """
+
+    type = "collection.announced"
+
+
 class CaseAssigned(CaseEvent):
     """An officer of the department that handles the case now works on it."""
 

@@ -12,6 +12,7 @@ from onehall.contracts.approval_warnings import (
     NOT_PASSED,
     NOT_RECORDED,
     OTHER_PERSON,
+    PERIOD_OVER,
     POINTER,
     REASON,
     REPEAT,
@@ -36,6 +37,7 @@ from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.licences import approval as licences
 from services.cases.documents.prefilling.store import load_differing
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
+from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change
 
@@ -66,6 +68,8 @@ def require_confirmed(
     warnings += licences.list_warnings(tx, approval, item, change.case)
     if not_passed:
         warnings.insert(0, NOT_PASSED)
+    if is_over_at_approval(tx, item, change.case.number, granted):
+        warnings.append(PERIOD_OVER)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats

@@ -44,6 +44,7 @@ from services.cases.documents.requirements import correction_effects, outstandin
 from services.cases.documents.results import issuance
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results import store as result_store
+from services.cases.documents.results.collection import add_collection
 from services.cases.documents.results.domain import REVOKED
 from services.cases.documents.results.granted_fields import require_granted
 from services.cases.rules import validation
@@ -123,6 +124,7 @@ def act_on_case(
         outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
     if action == "approve":
         change = require_confirmed(tx, item, change, granted, parsed, approval)
+        change = add_collection(tx, item, change)
     if action in ("accept", "accept_provisionally"):
         outstanding_requests.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:
@@ -182,7 +184,7 @@ def _require_known(
         withdrawal.require_untouched(tx, case)
     if action == "transfer":
         cross_region.require_office(case, tx.places)
-    if action == "deliver" and result_store.is_revoked(tx.session, case.number):
+    if action in ("deliver", states.ANNOUNCE) and result_store.is_revoked(tx.session, case.number):
         raise ActionNotAllowed(action, REVOKED)
     if action == "approve" and change.before and result_queries.has_lost_basis(tx.session, change.before):
         raise ActionNotAllowed(action, change.before.status)

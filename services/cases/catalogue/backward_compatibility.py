@@ -49,6 +49,7 @@ NEW_KEYS: Final = {
             *("steps.only_if", "steps.only_within", "steps.not_passed"),
             "documents.holder",
             "documents.may_be_absent",
+            *("result.annex", "result.collection", "result.validity"),
             "result.effect",
             "verified_identity",
         ),

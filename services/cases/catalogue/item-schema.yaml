@@ -281,7 +281,17 @@ properties:
       one_per_holder: {type: boolean}
       # how the citizen gets it; without it: a paper at the counter or by post, an electronic one by download as well
       delivery: {type: array, minItems: 1, uniqueItems: true, items: {enum: [download, counter, post]}}
+      # when people are told to collect it; `at-approval` unless it says so
+      collection: {enum: [at-approval, announced, none]}
       valid_months: {type: integer, minimum: 1, maximum: 1200}
+      # the answers of the form that are its first and its last day
+      validity:
+        type: object
+        additionalProperties: false
+        required: [until]
+        properties: {from: {type: string}, until: {type: string}}
+      # the columns that are printed in an annex, each as `group.column`
+      annex: {type: array, minItems: 1, maxItems: 60, uniqueItems: true, items: {type: string}}
       # from so many days before its last day its holder may renew it, and is reminded; 30 unless it says so
       renewable_days_before_end: {type: integer, minimum: 1, maximum: 366}
       # which answers of the form it states; the first one names whom it is about

@@ -24,6 +24,9 @@ class ItemResult:
     is_electronic: bool
     fields: tuple[str, ...]
     """The answers that it states."""
+    annex: tuple[str, ...]
+    """The columns of rows that it states, each as `group.column`."""
+    collection: Literal["at-approval", "announced", "none"]
     effect: Effect | None
     """None if nobody has said what the service does."""
     situation_effects: Mapping[str, Effect]
@@ -40,6 +43,8 @@ class ItemResult:
             form=described["form"],
             is_electronic=described["electronic"],
             fields=tuple(described.get("fields", ())),
+            annex=tuple(described.get("annex", ())),
+            collection=described.get("collection", "at-approval"),
             effect=described.get("effect"),
             situation_effects=described.get("situation_effects", {}),
             is_handed_back=described.get("hand_back", False),

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from onehall.contracts.questions import kind_of
+from onehall.contracts.validity_titles import find_bound
 
 NUMBER: Final = "x-number"
 """The keyword of a field that the platform fills with the next number. Its value says how numbers look."""
@@ -26,6 +27,16 @@ def granted_in(description: Mapping[str, Any]) -> Fields:
     granted = description.get("result", {}).get("granted", {})
     fields: Fields = granted.get("properties", {})
     return {name: fields[name] for name in granted.get("x-order", ()) if name in fields} | fields
+
+
+def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
+    """Return the granted fields that are a result's first day (`from`) and its last one (`until`)."""
+    found: dict[str, str] = {}
+    for name, field in granted_in(description).items():
+        bound = find_bound(name, field["x-title"].get("zh-Hans", ""))
+        if bound and kind_of(field) == "date" and found.get(bound) != VALID_UNTIL:
+            found[bound] = name
+    return found
 
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from datetime import date, datetime
 from types import NoneType
-from typing import Any, Final, NamedTuple, get_args, get_type_hints
+from typing import Any, Final, Literal, NamedTuple, get_args, get_origin, get_type_hints
 
 from sqlalchemy import (
     Boolean,
@@ -62,7 +62,8 @@ _TYPES: Final[Mapping[type, TypeEngine[Any]]] = {
 def _column(name: str, annotation: Any) -> Column[Any]:
     """Return the column for a field of a case. It may be null if the field may be None."""
     kinds = get_args(annotation) or (annotation,)
-    column_type = SmallInteger() if name == "due_stage" else _TYPES[kinds[0]]
+    kind = str if get_origin(kinds[0]) is Literal else kinds[0]
+    column_type = SmallInteger() if name == "due_stage" else _TYPES[kind]
     return Column(name, column_type, primary_key=name == "number", nullable=NoneType in kinds)
 
 

@@ -48,6 +48,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
     }
     if case.awaits_applicant:
         view["awaits_applicant"] = True
+    if case.collection:
+        view["collection"] = case.collection
     if case.question:
         view["question"] = case.question
     if case.step_ends_from and case.status in OPEN:

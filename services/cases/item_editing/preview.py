@@ -11,7 +11,7 @@ from onehall.contracts.responses.item_editing import Problem, Source
 from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.links import store as link_store
-from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import NUMBER, find_granted_days, granted_in
 from services.cases.catalogue.source.compiler import missing_to_open
 from services.cases.catalogue.source.question_compiler import compile_questions
 from services.cases.catalogue.validation import item_rules
@@ -19,7 +19,9 @@ from services.cases.city.cross_region.issuing_authority import Issuer, name_on_r
 from services.cases.core import case_creation
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, numbering, views
+from services.cases.documents.results import domain, numbering, validity, views
+from services.cases.documents.results.collection import find_collection
+from services.cases.documents.results.stated_details import select_annex
 from services.cases.item_editing import access, queries, validation_errors
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -99,6 +101,9 @@ def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[s
     granted = compile_questions(asks, *source.get("asks", {}).values())[1]
     granted |= {name: each["examples"][0] for name, each in fields.items() if each.get("examples")}
     granted |= {name: numbering.spell(each[NUMBER], today, 1) for name, each in fields.items() if NUMBER in each}
+    if last_day := find_granted_days(item.description).get("until"):
+        granted[last_day] = str(domain.last_day(today, declared.get("valid_months", 12)))
+    period = validity.find_period(item, answers, granted)
     result = domain.Result(
         id="",
         number=_NUMBER,
@@ -112,8 +117,14 @@ def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[s
         department=item.department,
         issued_at=tx.now,
         issued_on=today,
-        valid_until=domain.last_day(today, declared.get("valid_months", 12 if VALID_UNTIL in fields else None)),
+        valid_from=period.first,
+        valid_until=period.last or domain.last_day(today, declared.get("valid_months")),
     )
-    content = domain.Content(_NUMBER, {**domain.stated(declared, answers), **domain.in_order(fields, granted)})
+    content = domain.Content(
+        _NUMBER,
+        {**domain.stated(declared, answers), **domain.in_order(fields, granted)},
+        annex=select_annex(item, answers),
+        collection=find_collection(item, answers),
+    )
     issuer = Issuer(item.authority, name_on_results(tx.places, tx.catalogue, item, item.region, item.department))
     return views.printed_view(result, content, item, issuer)

@@ -29,7 +29,7 @@ MAX_BODY: Final = 5_000
 
 OF_A_CASE: Final = (
     *("number", "item", "link", "progress", "missing", "until", "by", "due", "checked_by", "delivery", "valid_until"),
-    *("step", "later_step"),
+    *("step", "later_step", "collection"),
     *RATE,
 )
 OF_AN_APPOINTMENT: Final = ("time", "place", "who")

@@ -63,6 +63,7 @@ OF_CASES: Final = {
     "case.passed-on": PROGRESS,
     "case.papers-returned": PROGRESS,
     "case.transferred": PROGRESS,
+    "collection.announced": ACTION,
     "case.delivered": PROGRESS,
     # somebody was told that they have the result, so they would not come to collect it
     "work.delivery-undone": ACTION,
@@ -295,6 +296,7 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     APPOINTMENT_NEAR: ("suspended",),
     "case.limit-moved": (*_IN_HAND, "provisionally_accepted", "correction_requested"),
     "case.approved": ("approved",),
+    "collection.announced": ("approved",),
     "case.refused": ("refused",),
     "case.not-accepted": ("not_accepted",),
     "case.lapsed": ("lapsed",),
@@ -324,6 +326,7 @@ SUPERSEDED_BY: Mapping[str, tuple[str, ...]] = {
         APPOINTMENT_OFF: (APPOINTMENT_MADE, APPOINTMENT_MOVED),
         APPOINTMENT_NEAR: (APPOINTMENT_MADE, APPOINTMENT_MOVED, APPOINTMENT_OFF),
         "case.approved": _REVOKED,
+        "collection.announced": ("case.delivered", "case.approved", *_REVOKED),
         "case.refused": _REVOKED,
         "case.not-accepted": (),
         "case.lapsed": (),

@@ -133,7 +133,11 @@ events:
     body: |
       Good news: your application for "{{ item }}" ({{ number }}) has been approved.
 
-      {% if "download" in delivery and "counter" in delivery %}
+      {% if collection == "payment" %}
+      The office will pay the money. You do not need to collect a document. You can download the decision from your application.
+      {% elif collection == "unannounced" %}
+      You can download the decision from your application. If there is a document to collect, we will tell you when it is ready.
+      {% elif "download" in delivery and "counter" in delivery %}
       You can download the result from your application now, or collect it at the counter. Bring your identity document to the counter.
       {% elif "download" in delivery %}
       You can download the result from your application now.
@@ -144,6 +148,13 @@ events:
       {% else %}
       Open your application to see the result and what comes next.
       {% endif %}
+
+  collection.announced:
+    subject: "Ready to collect: {{ item }}"
+    body: |
+      The result of "{{ item }}" ({{ number }}) is ready.
+
+      Please collect it at the counter, and bring your identity document. Your application says where and when.
 
   case.refused:
     subject: "Your application has been refused: {{ item }}"

@@ -131,7 +131,11 @@ events:
     body: |
       好消息：您“{{ item }}”的申请（申请编号 {{ number }}）已经批准。
 
-      {% if "download" in delivery and "counter" in delivery %}
+      {% if collection == "payment" %}
+      款项由办理部门发放，您不用到窗口领取证件。决定书可以在申请页面下载。
+      {% elif collection == "unannounced" %}
+      决定书可以在申请页面下载。如有证件需要领取，办好后我们会另行通知您。
+      {% elif "download" in delivery and "counter" in delivery %}
       您现在就可以在申请页面下载结果，也可以带上身份证件到窗口领取。
       {% elif "download" in delivery %}
       您现在就可以在申请页面下载结果。
@@ -142,6 +146,13 @@ events:
       {% else %}
       结果和接下来要做的，请见申请页面。
       {% endif %}
+
+  collection.announced:
+    subject: "可以来领取了：{{ item }}"
+    body: |
+      您“{{ item }}”（申请编号 {{ number }}）的办理结果已经可以领取。
+
+      请带上身份证件到窗口领取，地点和时间见申请页面。
 
   case.refused:
     subject: "您的申请没有批准：{{ item }}"

@@ -131,7 +131,11 @@ events:
     body: |
       好消息：您「{{ item }}」的申請（申請編號 {{ number }}）已經批准。
 
-      {% if "download" in delivery and "counter" in delivery %}
+      {% if collection == "payment" %}
+      款項由辦理部門發放，您不用到窗口領取證件。決定書可以在申請頁面下載。
+      {% elif collection == "unannounced" %}
+      決定書可以在申請頁面下載。如有證件需要領取，辦好後我們會另行通知您。
+      {% elif "download" in delivery and "counter" in delivery %}
       您現在就可以在申請頁面下載結果，也可以帶上身份證明文件到窗口領取。
       {% elif "download" in delivery %}
       您現在就可以在申請頁面下載結果。
@@ -142,6 +146,13 @@ events:
       {% else %}
       結果和接下來要做的，請見申請頁面。
       {% endif %}
+
+  collection.announced:
+    subject: "可以來領取了：{{ item }}"
+    body: |
+      您「{{ item }}」（申請編號 {{ number }}）的辦理結果已經可以領取。
+
+      請帶上身份證明文件到窗口領取，地點和時間見申請頁面。
 
   case.refused:
     subject: "您的申請沒有批准：{{ item }}"

@@ -115,7 +115,7 @@ KEY_PREFIXES = (
     "handover.", "demo-role.", "demo-does.",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
-    "doubt.", "receipt.handed-",
+    "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     "key-figure.", "trend.", "sheet-name.",

@@ -10,6 +10,7 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from chassis.domain.working_days import Calendar, count_days, day_of
+from onehall.contracts.collection import list_ways
 from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -110,7 +111,8 @@ def status_view(
         "answer_by": case.answer_by.isoformat() if case.answer_by else None,
         "due_on": answer_on.isoformat() if answer_on else None,
         "missing": missing_names(case, item.description, list(requests)),
-        "delivery": list(item.procedure.delivery) if case.decision == "approved" else [],
+        "delivery": list_ways(case.collection, item.procedure.delivery) if case.decision == "approved" else [],
+        **({"collection": case.collection} if case.collection else {}),
         "valid_until": valid_until.isoformat() if valid_until else None,
         "department": case.department,
         "department_name": _department_name(catalogue, case, item),

@@ -12,6 +12,7 @@ from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
+from onehall.contracts.collection import NOTHING_TO_COLLECT
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import (
     AnswerDue,
@@ -170,6 +171,8 @@ def _has_applied(tx: Transaction, result: Result) -> bool:
 
 
 def _is_waiting(case: Case) -> bool:
+    if case.collection in NOTHING_TO_COLLECT:
+        return False
     return case.status == states.CLOSED and case.decision == "approved" and case.delivered_by is None
 
 

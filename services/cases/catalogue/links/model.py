@@ -72,6 +72,8 @@ class Links:
 
     confirmed: Mapping[Target, Link] = field(default_factory=dict)
     own_types: Mapping[str, DocumentType] = field(default_factory=dict)
+    # Version skew with 0.5: it would announce a paper at the approval, whatever the item says.
+    may_announce_collection: bool = False
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:

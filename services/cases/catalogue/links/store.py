@@ -10,12 +10,14 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from onehall.contracts.release import release_of
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.links.model import Link, Links, Target
 
 _LOAD: Final = text(
     """
     SELECT (SELECT json_agg(json_build_array(name, item, types, holder)) FROM document_links) AS links,
+        ARRAY(SELECT version FROM finished_releases) AS finished,
         (SELECT jsonb_object_agg(code, name) FROM document_types) AS types
     """
 )
@@ -42,6 +44,7 @@ def load(session: Session) -> Links:
     return Links(
         {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
+        may_announce_collection=any(release_of(version) >= release_of("0.6.0") for version in row.finished),
     )
 
 

@@ -54,6 +54,9 @@ steps:
 result:
   name: {zh-Hans: 临时占道许可决定书, en: Permit to use part of a road}
   fields: [full_name, road, purposes, area, time_from, time_to]
+  validity: {from: time_from, until: time_to}
+  annex: [places.part, places.length, places.width, places.size]
+  collection: none
   asks:
     days: {title: {zh-Hans: 计费天数, en: Days charged}, kind: number, min: 1, max: 366}
     rate: {title: {zh-Hans: 每平方米每天的收费标准, en: Rate for a square metre a day}, kind: amount}

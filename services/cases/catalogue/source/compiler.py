@@ -109,7 +109,19 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
     )
-    return restore_spelling(description, own.get("lifted", {}))
+    description = restore_spelling(description, own.get("lifted", {}))
+    return _with_collection(description, own) if links.may_announce_collection else description
+
+
+def _with_collection(description: Description, source: Source) -> Description:
+    """If a source names no way of delivery, nobody knows whether there is a paper, or when it is ready."""
+    result = description.get("result")
+    written = source.get("result")
+    if not result or "form" not in description or (isinstance(written, dict) and "delivery" in written):
+        return description
+    if result["electronic"] and result["form"] != "payment":
+        return description
+    return description | {"result": {"collection": "announced"} | result}
 
 
 def level_of(region: str) -> str:

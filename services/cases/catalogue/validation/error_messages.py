@@ -171,6 +171,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "persons 中沒有另一個人 {person}",
         "persons has no other person {person}",
     ),
+    "validity-twice": (
+        "有效期已经取自申请表，请删除有效月数和审批时填写的有效期",
+        "有效期已經取自申請表，請刪除有效月數和審批時填寫的有效期",
+        "the validity is taken from the form, so remove the months and the days that an officer enters",
+    ),
+    "validity-optional": (
+        "申请人不填这个日期，结果就会长期有效；请把这个问题改为必填",
+        "申請人不填這個日期，結果就會長期有效；請把這個問題改為必填",
+        "an applicant who leaves this date out would get an unlimited result; make the question required",
+    ),
     "no-day": ("{field} 不是日期字段", "{field} 不是日期欄位", "{field} is not a date field"),
     "no-document": (
         "{field} 不是选择证件类型的字段，或者没有 id_number 这个选项",

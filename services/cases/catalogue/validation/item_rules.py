@@ -31,6 +31,7 @@ from services.cases.catalogue.validation import (
     fetched_documents,
     question_rules,
     redundant_questions,
+    result_rules,
     schema_errors,
     steps,
 )
@@ -109,6 +110,7 @@ def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, Localized
         yield from _errors_of_result(description)
         if "effect" in description.get("result", {}):
             yield from _errors_of_effects(description)
+        yield from result_rules.find_errors(description)
         yield from _errors_of_conditions(description)
         yield from _errors_of_counting(description)
         yield from _errors_of_persons(description)

@@ -22,6 +22,7 @@ from services.cases.documents.licences import choices, values
 from services.cases.documents.licences.values import Stated
 from services.cases.documents.results import domain, holder, store
 from services.cases.documents.results.domain import Content, Licence, Result
+from services.cases.documents.results.stated_details import update_annex
 from services.cases.rules.workflow.case import Case
 
 _OF_DOCUMENT: Final = ("photo", "valid_months", "validity", "annex", "replaces_by")
@@ -113,6 +114,8 @@ def insert_follower(
         store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
         stated = values.update(before, asked, {**given, **content.fields}, content.fields)
+        content = replace(content, annex=update_annex(licence.content.annex, content.annex))
+        result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:
             result = replace(result, valid_until=_find_last_day(approval, licence, result))
         store.end_licence(tx.session, licence.result.id, domain.SUPERSEDED, domain.RENEWED, result)
@@ -121,6 +124,16 @@ def insert_follower(
     content = replace(content, fields=stated.values, schemas=stated.schemas, line=approval.line)
     store.insert(tx.session, tx.ciphers.results, result, content)
     return result
+
+
+def _find_first_day(approval: Approval, before: Result, result: Result) -> date | None:
+    """The predecessor ends at once, so a renewal that follows it without a gap also covers its remaining days."""
+    if result.valid_from is None:
+        return before.valid_from
+    is_seamless = before.valid_until is None or (result.valid_from - before.valid_until).days <= 1
+    if approval.effect == "renews" and is_seamless and result.valid_from > result.issued_on:
+        return max(result.issued_on, before.valid_from or result.issued_on)
+    return result.valid_from
 
 
 def _find_last_day(approval: Approval, licence: Licence, result: Result) -> date | None:

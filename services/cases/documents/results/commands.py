@@ -9,6 +9,7 @@ from typing import Any, TypedDict
 
 from chassis.db import rate_limits
 from onehall.contracts import access
+from onehall.contracts.collection import WITHOUT_PAPER, list_ways
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases.catalogue.in_memory import LANGUAGES, ServiceItem
@@ -134,11 +135,14 @@ def _deliver_by_download(tx: Transaction, case: Case, item: ServiceItem, result:
     """Mark the case as delivered by the download, unless the document only describes a result on paper or in a file."""
     delivery_method = "counter" if tx.actor.channel == "hall" else "download"
     is_by_document = result.form == domain.CERTIFICATE or result.decision == "refused"
+    if case.collection:
+        is_by_document = case.collection in WITHOUT_PAPER
+    offered = list_ways(case.collection, ())
     # otherwise the file is only a copy of what has to be handed over on paper
     is_by_file = is_file and "download" in item.procedure.delivery
     if case.delivered_by is not None or case.status != states.CLOSED or not (is_by_document or is_by_file):
         return
-    if result.decision == "approved" and delivery_method not in item.procedure.delivery:
+    if result.decision == "approved" and delivery_method not in (*item.procedure.delivery, *offered):
         return
     add_history_entry(
         tx, replace(case, delivered_by=delivery_method), CaseDelivered, replace(tx.actor, roles=()), way=delivery_method

@@ -5,12 +5,14 @@ This module uses no clock and no database.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any, Final, NotRequired, TypedDict
 
 from chassis.domain.working_days import add_months
+from onehall.contracts.collection import Collection
 from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.rules.workflow.renewal import renewal_time
 
@@ -42,6 +44,15 @@ request, and misuse."""
 _FOUR_BYTES: Final = 4
 
 
+class AnnexTable(TypedDict):
+    """The rows of one group. It has the group's schema, because the item of a successor may not ask for them."""
+
+    name: str
+    schema: Mapping[str, Any]
+    columns: list[str]
+    rows: list[dict[str, Any]]
+
+
 @dataclass(frozen=True, slots=True)
 class Content:
     """The personal data of a result, encrypted in the database. The first of `fields` is the name of the person."""
@@ -53,6 +64,11 @@ class Content:
     """The id of the first licence in the line that this result continues or ends."""
     schemas: Mapping[str, dict[str, Any]] = field(default_factory=dict)
     """The schemas of such a result's fields, because its own item does not know those of its predecessors."""
+    annex: Sequence[AnnexTable] = ()
+    collection: Collection | None = None
+    """That of its case at the approval. The document stays the same when the paper is ready."""
+    person: str | None = None
+    """The name of the person who holds it although the form names a company. It is empty if the form has none."""
 
     @property
     def named(self) -> str | None:
@@ -108,6 +124,8 @@ class Result:
     """The digest of the file that the office has issued with an approval."""
     company: HoldingCompany | None = field(default=None, compare=False)
     """The holder at the decision. It is None for a person, and in results of release 0.5."""
+    valid_from: date | None = None
+    """The first valid day, if the application or the officer has named one."""
     region: str = ""
     """The region of the case, which says which office of the authority has issued the result. It is not stored here."""
 
@@ -119,6 +137,9 @@ class Result:
     def is_revocable(self) -> bool:
         """Whether the result is valid, or can become valid again when its successor is revoked."""
         return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
+
+    def is_not_yet_valid(self, day: date) -> bool:
+        return self.status_on(day) == VALID and self.valid_from is not None and day < self.valid_from
 
     def status_on(self, day: date) -> str:
         """Return the status on this day: `valid`, `superseded`, `revoked` or `expired`.
@@ -146,6 +167,7 @@ def find_rare_characters(result: Result, content: Content) -> str:
     They are sorted and without duplicates, so they reveal no personal data.
     """
     printed = "".join(map(str, [*content.fields.values(), *(result.company or {}).values(), content.reason]))
+    printed += json.dumps([content.person, *(table["rows"] for table in content.annex)], ensure_ascii=False)
     return "".join(sorted({letter for letter in printed if len(letter.encode("gb18030", "replace")) == _FOUR_BYTES}))
 
 

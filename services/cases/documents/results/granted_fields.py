@@ -4,17 +4,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from datetime import date
 from typing import Any, Final
 
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions.arithmetic import Gap
 from onehall.contracts.questions.form import FiledApplication
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import AT_MOST, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import money_format
+from services.cases.documents.results import money_format, validity
 from services.cases.documents.results.photos import photo_errors
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -43,7 +42,10 @@ def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Det
         granted = validation.as_filed(dict(details.granted or {}), validator)
         errors = [*validation.errors_in(granted, validator, POINTER), *errors]
     if not errors:
-        errors = [*_expiry_errors(granted, filing_day(tx.now)), *_maximum_errors(tx, case, item, granted)]
+        errors = [
+            *validity.list_granted_errors(item, granted, filing_day(tx.now)),
+            *_maximum_errors(tx, case, item, granted),
+        ]
     if errors:
         raise InvalidInput(errors)
     if validator.computes and not (is_whole or is_by_system):
@@ -115,10 +117,3 @@ def _list_unknown_answers(tx: Transaction, case: Case, item: ServiceItem, names:
         if gap is Gap.UNKNOWN or (gap is Gap.PENDING and question.computed):
             unknown.append(answer)
     return unknown
-
-
-def _expiry_errors(granted: Mapping[str, Any], today: date) -> list[Fault]:
-    until = granted.get(VALID_UNTIL)
-    if until is None or until >= today.isoformat():
-        return []
-    return [Fault(pointer=f"{POINTER}/{VALID_UNTIL}", rule="formatMinimum", value=today.isoformat())]

@@ -56,6 +56,16 @@ def load_at_decision(tx: Transaction, item: ServiceItem, case: Case) -> HoldingC
     return company
 
 
+def find_person(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> str | None:
+    """Return `Content.person`."""
+    if is_company(case.applicant) or not any(answers.get(question) for question in list_marked(item, _OF_COMPANY)):
+        return None
+    # Version skew with 0.5: it could not read the result.
+    if not feature_gates.is_finished(tx.session, "0.6.0"):
+        return None
+    return facts.find_answer(item.description["form"], answers, facts.NAME) or ""
+
+
 def has_beneficiary(company: HoldingCompany | None) -> bool:
     return company is not None and company.get("has_beneficiary", False)
 

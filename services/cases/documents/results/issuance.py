@@ -16,7 +16,7 @@ from chassis.util import readable_codes
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.events import CaseReopened, ResultIssued
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import VALID_UNTIL, find_granted_days
 from services.cases.city.cross_region.issuing_authority import name_on_results
 from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
@@ -30,7 +30,9 @@ from services.cases.documents.results import (
     holder,
     numbering,
     official_seals,
+    stated_details,
     store,
+    validity,
 )
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, Result
@@ -99,7 +101,9 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
     company = holder.load_at_decision(tx, item, case)
     if company:
         answers = holder.restate(tx, item, answers, company)
-    stated = domain.stated(declared, answers)
+    stated = stated_details.add_other_texts(item.form.questions, domain.stated(declared, answers), answers)
+    period = validity.find_period(item, answers, decision_input.granted) if is_granted else validity.Period()
+    decision_input = replace(decision_input, granted=period.add_to(decision_input.granted))
     serial, has_file = store.load_next(tx.session, case.number)
     result = Result(
         id=str(uuid.uuid4()),
@@ -120,13 +124,21 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
         file_sha256=result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None,
         company=company,
+        valid_from=period.first,
         region=case.region,
     )
     if is_granted:
         stated = numbering.complete(
             tx, item, result, stated, {**approval.kept, **decision_input.granted}, approval.line
         )
-    content = Content(readable_codes.new(store.CODE_LENGTH), stated, decision_input.note)
+    content = Content(
+        readable_codes.new(store.CODE_LENGTH),
+        stated,
+        decision_input.note,
+        annex=stated_details.select_annex(item, answers),
+        collection=case.collection,
+        person=holder.find_person(tx, item, case, answers) if is_granted else None,
+    )
     if approval.licence:
         result = licences.insert_follower(tx, approval, result, content, {**answers, **decision_input.granted})
     elif result.form == domain.CERTIFICATE and declared.get("replaces_by"):
@@ -295,7 +307,8 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
         return Revocation(was_valid=revoked is not None)
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
-    keeps_day, today = VALID_UNTIL in granted_in(item.description), filing_day(tx.now)
+    keeps_day = "validity" in declared or "until" in find_granted_days(item.description)
+    today = filing_day(tx.now)
     successor = certificate_replacement_rules.find_restored(held, revoked, today, keeps_day=keeps_day)
     if successor is None:
         return Revocation(was_valid=True)

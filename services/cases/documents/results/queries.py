@@ -31,6 +31,7 @@ from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.photos import shown_photo
 from services.cases.documents.results.rate_limits import ResultKeys, too_many
 from services.cases.documents.results.views import (
+    annex_view,
     download_view,
     granted_fields,
     result_view,
@@ -43,7 +44,7 @@ from services.cases.rules.workflow import roles, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import RETURN, TAKE_BACK
+from services.cases.rules.workflow.states import ANNOUNCE, RETURN, TAKE_BACK
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
@@ -70,7 +71,7 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
     if {RETURN, TAKE_BACK}.intersection(actions) and not feature_gates.is_finished(tx.session, "0.6.0"):
         actions = [action for action in actions if action not in (RETURN, TAKE_BACK)]
     if "deliver" in actions and store.is_revoked(tx.session, case.number):
-        actions.remove("deliver")
+        actions = [action for action in actions if action not in ("deliver", ANNOUNCE)]
     if "approve" in actions and has_lost_basis(tx.session, case):
         actions.remove("approve")
     return actions
@@ -115,6 +116,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
     access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     return _view(tx, result, content, filing_day(tx.now)) | {
+        "annex": annex_view(content),
         "rare_characters": domain.find_rare_characters(result, content),
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,

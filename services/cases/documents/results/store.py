@@ -154,6 +154,7 @@ _HELD = text(
     SELECT {_COLUMNS}, content FROM results
     WHERE holder = :holder AND paper = :paper AND form = 'certificate' AND status = 'valid'
         AND issued_at <= :at AND (valid_until IS NULL OR valid_until >= :day)
+        AND (valid_from IS NULL OR valid_from <= :day)
     ORDER BY issued_at DESC, id LIMIT :most
     """  # noqa: S608
 )
@@ -190,6 +191,7 @@ _TO_FETCH = text(
     WHERE results.holder = :holder AND results.form = 'decision' AND results.decision = 'approved'
         AND results.status = 'valid' AND cases.status = 'closed' AND cases.delivered_by IS NULL
         AND (cases.papers IS NULL OR cases.papers = 'result-at-hall')
+        AND (cases.collection IS NULL OR cases.collection = 'ready')
     ORDER BY results.issued_at DESC, number DESC LIMIT :most
     """
 )
@@ -224,6 +226,8 @@ def insert(
     (`certificate_replacement_rules`)."""
     # Version skew with 0.5: it cannot read the newer keys, which only items with new keys fill.
     written = {key: value for key, value in asdict(content).items() if value or key in ("code", "fields", "reason")}
+    if content.person is not None:
+        written["person"] = content.person
     encrypted = cipher.encrypt(json.dumps(written, ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}

@@ -7,15 +7,17 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any, Final
 
-from onehall.contracts.questions import decimals
+from onehall.contracts.collection import PAYMENT
+from onehall.contracts.questions import Question, decimals
+from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
+from services.cases.catalogue.result_fields import PUBLIC, find_granted_days, granted_in, known_in, label_of
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.views import time_view
-from services.cases.documents.results import domain, holder, identity_document_labels, money_format
+from services.cases.documents.results import domain, holder, identity_document_labels, money_format, stated_details
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules.workflow.case import Case
 
@@ -52,6 +54,8 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
 
     `issuer` has the codes by which a seal service knows the authority.
     """
+    declared = item.description.get("result", {})
+    days = declared.get("validity") or find_granted_days(item.description)
     is_on_paper = not (result.file_sha256 and "download" in item.procedure.delivery)
     return _public(result, item, result.issued_on, issuer) | {
         "issuer": asdict(issuer),
@@ -62,6 +66,12 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "legal_basis": item.description.get("legal_basis", {}),
         "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
         "fields": _with_holder(result, content, item),
+        "annex": annex_view(content),
+        "person": content.person,
+        "collection": PAYMENT if declared.get("form") == "payment" else content.collection,
+        # staff may always post a paper, but only the item can promise it
+        "delivery": declared.get("delivery", ["counter"]),
+        "validity_fields": [name for bound, name in days.items() if getattr(result, f"valid_{bound}")],
     }
 
 
@@ -113,18 +123,51 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
     """Return what a result says, each field with its title, its value, and the labels of its choices. `is_public`
     returns only what everybody may know."""
     known = {**known_in(item.description), **content.schemas}
-    return [
-        {
-            "name": name,
-            "title": known[name]["x-title"] if name in content.schemas else label_of(item.description, name),
-            "value": money_format.normalized(known[name], value),
-            "format": known[name].get("format", known[name].get("x-kind")),
-            "labels": identity_document_labels.labels_of(name, known, content.fields),
-        }
-        | spelling_of(known[name], value)
-        for name, value in content.fields.items()
-        if name in known and (_is_public(known[name]) or not is_public)
-    ]
+    questions = questions_of({"properties": known}) if content.schemas else item.form.questions
+    shown = {name: value for name, value in content.fields.items() if name in known}
+    if is_public:
+        shown = {name: value for name, value in shown.items() if _is_public(known[name])}
+    own_rows = item.description.get("result", {}).get("fields", ())
+    fields = []
+    in_labels = set()
+    for name, value in shown.items():
+        labels = identity_document_labels.labels_of(name, known, content.fields)
+        if f"{name}_other" not in own_rows and (other := stated_details.label_other(questions, name, shown)):
+            labels = {**labels, **other}
+            in_labels.add(f"{name}_other")
+        title = known[name]["x-title"] if name in content.schemas else label_of(item.description, name)
+        fields.append(_field(name, known[name], value, labels) | {"title": title})
+    return [field for field in fields if field["name"] not in in_labels]
+
+
+def _field(name: str, schema: Mapping[str, Any], value: Any, labels: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        "name": name,
+        "title": schema["x-title"],
+        "value": money_format.normalized(schema, value),
+        "format": schema.get("format", schema.get("x-kind")),
+        "labels": labels,
+    } | spelling_of({**schema, "x-labels": labels}, value)
+
+
+def annex_view(content: Content) -> list[dict[str, Any]]:
+    """Return a table for each group. A row has its cells in the form of `_fields`, without the empty ones."""
+    tables = []
+    for table in content.annex:
+        group = questions_of({"properties": {table["name"]: table["schema"]}})[table["name"]]
+        columns = [group.columns[name] for name in table["columns"]]
+        rows = [[_cell(group, column, row) for column in columns if column.name in row] for row in table["rows"]]
+        heads = [{"name": column.name, "title": column.title} for column in columns]
+        tables.append({"name": group.name, "title": group.title, "columns": heads, "rows": rows})
+    return tables
+
+
+def _cell(group: Question, column: Question, row: Mapping[str, Any]) -> dict[str, Any]:
+    value = row[column.name]
+    chosen = value if isinstance(value, list) else [value]
+    labels = column.schema.get("x-labels", {}) | stated_details.label_other(group.columns, column.name, row)
+    # 200 rows would otherwise repeat every choice
+    return _field(column.name, column.schema, value, {code: labels[code] for code in chosen if code in labels})
 
 
 def _is_public(field: Mapping[str, Any]) -> bool:
@@ -192,6 +235,8 @@ def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dic
         "department_name": issuer.name or {},
         "issued_on": result.issued_on.isoformat(),
         "valid_until": result.valid_until.isoformat() if result.valid_until else None,
+        "valid_from": result.valid_from.isoformat() if result.valid_from else None,
+        "is_not_yet_valid": result.is_not_yet_valid(day),
         "has_validity": _has_validity(result, item),
         "status": result.status_on(day),
         "ended_at": _time(result.ended_at),
@@ -202,9 +247,9 @@ def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dic
 def _has_validity(result: Result, item: ServiceItem) -> bool:
     """Return whether the result says how long it is valid. A statement of a payment or an entry in a register states
     what has happened, so it is not "valid indefinitely"."""
-    if result.form != domain.CERTIFICATE:
-        return False
-    return result.valid_until is not None or item.description["result"]["form"] not in ("payment", "record")
+    if result.valid_from or result.valid_until:
+        return True
+    return result.form == domain.CERTIFICATE and item.description["result"]["form"] not in ("payment", "record")
 
 
 def _name(result: Result, item: ServiceItem) -> dict[str, str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
+from onehall.contracts.collection import NOTHING_TO_COLLECT
 from onehall.contracts.responses.tasks import QUESTION, STEP
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
@@ -74,7 +75,9 @@ def _results(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
     for case in case_store.load_cases(tx.session, [row["number"] for row in rows]).values():
         item = tx.item(case.item, case.item_version)
         can_print = "download" in item.procedure.delivery
-        if "counter" in item.procedure.delivery and _may(tx, case, item, "deliver"):
+        if case.collection in NOTHING_TO_COLLECT:
+            yield _entry(tx, case, PRINT)
+        elif "counter" in item.procedure.delivery and _may(tx, case, item, "deliver"):
             yield _entry(tx, case, DELIVER) | {"can_print": can_print}
         elif can_print:
             yield _entry(tx, case, PRINT)

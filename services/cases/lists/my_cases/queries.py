@@ -10,6 +10,7 @@ from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Ove
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
+from onehall.contracts.collection import NOTHING_TO_COLLECT, list_ways
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.tasks import MemberScope
 from services.cases.casework import joint_case_file
@@ -145,7 +146,9 @@ def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
 
 def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["ready"]:
-        delivery_methods = tx.item(row["item"], row["item_version"]).procedure.delivery
+        if row["collection"] in NOTHING_TO_COLLECT:
+            continue
+        delivery_methods = list_ways(row["collection"], tx.item(row["item"], row["item_version"]).procedure.delivery)
         # a result that is sent by post does not have to be collected
         if set(delivery_methods) - {"post"}:
             extra = {"number": row["number"], "named": row["named"], "ways": list(delivery_methods)}

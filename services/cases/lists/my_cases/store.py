@@ -53,9 +53,10 @@ _DONE: Final = f"""
     ORDER BY c.number DESC
 """  # noqa: S608
 _READY: Final = f"""
-    SELECT c.number, c.item, c.item_version, {named("c")} AS named, r.issued_on
+    SELECT c.number, c.item, c.item_version, {named("c")} AS named, r.issued_on, c.collection
     FROM results r JOIN cases c ON c.number = r.number
-    WHERE r.holder = :applicant AND r.issued_at > :since AND r.status = 'valid' AND r.decision = 'approved'
+    WHERE r.holder = :applicant AND r.status = 'valid' AND r.decision = 'approved'
+        AND (r.issued_at > :since OR c.collection = 'ready' AND c.updated_at > :since)
         AND c.status = 'closed' AND c.delivered_by IS NULL AND {in_scope("c")}
     ORDER BY r.issued_at DESC, r.id LIMIT :max_waiting
 """  # noqa: S608

@@ -10,6 +10,7 @@ from typing import Any
 from chassis.domain.region_code import RegionCode
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target
+from onehall.contracts.collection import Collection
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.events import CaseEvent
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
@@ -117,6 +118,7 @@ class Case:
     barred_officer: str | None = None
     question: str | None = None
     call_task: str | None = None
+    collection: Collection | None = None
 
     @property
     def township(self) -> str | None:

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.collection import READY
 from onehall.contracts.events import StepChanged
 from services.cases.rules.workflow import (
     call_tasks,
@@ -195,6 +196,10 @@ def _papers_returned(context: ActionContext, moved: Case) -> dict[str, Any]:
     return {"papers": states.RETURNED}
 
 
+def _announced(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return {"collection": READY}
+
+
 def _delivered(context: ActionContext, moved: Case) -> dict[str, Any]:
     return {"delivered_by": context.details.way}
 
@@ -204,7 +209,7 @@ def _reopened(context: ActionContext, moved: Case) -> dict[str, Any]:
     step = procedure.step(moved.step, moved.status)
     if moved.status == states.SUBMITTED and not procedure.precedes_acceptance(step):
         step = procedure.acceptance
-    again: dict[str, Any] = {"delivered_by": None, "reopened_at": context.at}
+    again: dict[str, Any] = {"delivered_by": None, "collection": None, "reopened_at": context.at}
     if context.case.decision == "approved":
         # a new round of correction begins: the review may have found something that nobody had asked for
         again["asked_at"] = None
@@ -232,6 +237,7 @@ _EFFECTS: Final[Mapping[str, Callable[[ActionContext, Case], dict[str, Any]]]] =
     "delegate": _delegated,
     "hand_back": _handed_back,
     states.TAKE_BACK: _taken_back,
+    states.ANNOUNCE: _announced,
     "deliver": _delivered,
     "transfer": _transferred,
     "pass_on": _passed_on,

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.collection import UNANNOUNCED
 from onehall.contracts.errors import (
     ANOTHER_OFFICER,
     ActionNotAllowed,
@@ -260,6 +261,11 @@ def _can_deliver(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return not is_carried or case.papers == states.RESULT_AT_HALL or not _is_only_filed_here(case, actor)
 
 
+def _can_announce(case: Case, actor: Actor, procedure: Procedure) -> bool:
+    is_under_way = case.papers == states.RESULT_UNDER_WAY
+    return case.collection == UNANNOUNCED and not is_under_way and _can_deliver(case, actor, procedure)
+
+
 _CONDITIONS: Final[Mapping[str, Callable[[Case, Actor, Procedure], bool]]] = {
     "claim": _can_claim,
     "release": _can_release,
@@ -268,6 +274,7 @@ _CONDITIONS: Final[Mapping[str, Callable[[Case, Actor, Procedure], bool]]] = {
     "delegate": _can_delegate,
     "hand_back": _is_passed_on,
     states.TAKE_BACK: _can_take_back,
+    states.ANNOUNCE: _can_announce,
     "deliver": _can_deliver,
     "pass_on": _can_pass_on,
     "receive_papers": _can_receive,

@@ -30,6 +30,7 @@ from onehall.contracts.events import (
     CaseSuspended,
     CaseTransferred,
     CaseWithdrawn,
+    CollectionAnnounced,
     CorrectionRequested,
     StepReturned,
 )
@@ -86,6 +87,7 @@ COUNTER: Final = "hall"
 
 RETURN: Final = "return_to_step"
 TAKE_BACK: Final = "take_back"
+ANNOUNCE: Final = "announce_collection"
 
 HANDLER: Final = "handler"
 EITHER: Final = "either"
@@ -157,6 +159,7 @@ ACTIONS: Final[dict[str, Action]] = {
     TAKE_BACK: Action(
         by=(OFFICER,), events=(CaseHandedBack,), at=EITHER, is_work=False, needs_note=True, needs_version=True
     ),
+    ANNOUNCE: Action(by=STAFF, events=(CollectionAnnounced,), at=EITHER, is_work=False),
     "deliver": Action(by=STAFF, events=(CaseDelivered,), at=EITHER, is_work=False, details=("way", "tracking")),
     "transfer": Action(
         by=(OFFICER,),
@@ -214,6 +217,7 @@ TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (SUSPENDED, "resume"): ACCEPTED,
     (SUBMITTED, "transfer"): SAME,
     (ACCEPTED, "transfer"): SAME,
+    (CLOSED, ANNOUNCE): SAME,
     (CLOSED, "deliver"): SAME,
     (CLOSED, "reopen"): ACCEPTED,
     (NOT_ACCEPTED, "reopen"): SUBMITTED,

@@ -541,7 +541,13 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
 
 def test_every_staff_action_counts_as_done_except_assignments_and_returns():
     acts = {each.type for act in states.ACTIONS.values() if set(act.by) & set(states.STAFF) for each in act.events}
-    assert acts - set(officers.DONE) == {"case.assigned", "case.released", "case.closed", "step.returned"}
+    assert acts - set(officers.DONE) == {
+        "case.assigned",
+        "case.released",
+        "case.closed",
+        "step.returned",
+        "collection.announced",
+    }
 
 
 def test_staff_read_the_names_of_colleagues_of_their_own_department_only(work):

@@ -1,0 +1,61 @@
+"""What a result states besides single answers: the rows of its annex, and the text that goes with "other"."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from onehall.contracts.questions import Question
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.documents.results.domain import AnnexTable
+
+
+def select_annex(item: ServiceItem, answers: Mapping[str, Any]) -> list[AnnexTable]:
+    ticked = item.result.annex if item.result else ()
+    tables = []
+    for group in item.form.groups:
+        columns = [column for column in group.columns if f"{group.name}.{column}" in ticked]
+        rows = [
+            add_other_texts(group.columns, {column: row[column] for column in columns if column in row}, row)
+            for row in answers.get(group.name, ())
+        ]
+        if any(rows):
+            tables.append(AnnexTable(name=group.name, schema=group.schema, columns=columns, rows=rows))
+    return tables
+
+
+def update_annex(before: Sequence[AnnexTable], own: Sequence[AnnexTable]) -> list[AnnexTable]:
+    """A successor keeps each table for which its application has none with the same title."""
+    return list({table["schema"]["x-title"]["zh-Hans"]: table for table in (*before, *own)}.values())
+
+
+def add_other_texts(
+    questions: Mapping[str, Question], stated: Mapping[str, Any], answers: Mapping[str, Any]
+) -> dict[str, Any]:
+    completed = dict(stated)
+    for name in stated:
+        if other := _find_other(questions, name, answers):
+            completed[other.name] = answers[other.name]
+    return completed
+
+
+def label_other(questions: Mapping[str, Question], name: str, stated: Mapping[str, Any]) -> dict[str, dict[str, str]]:
+    """Return the label of the choice "other" with its text, such as 其他（修鞋）, under the code of that choice."""
+    other = _find_other(questions, name, stated)
+    if other is None:
+        return {}
+    code = other.asked_if.one_of[name][0]
+    text = stated[other.name]
+    return {
+        code: {
+            language: f"{label} ({text})" if language == "en" else f"{label}（{text}）"
+            for language, label in questions[name].schema["x-labels"][code].items()
+        }
+    }
+
+
+def _find_other(questions: Mapping[str, Question], name: str, answers: Mapping[str, Any]) -> Question | None:
+    other = questions.get(f"{name}_other")
+    if other is None or other.name not in answers or len(other.asked_if.one_of.get(name, ())) != 1:
+        return None
+    return other if other.asked_if.one_of[name][0] in questions[name].schema.get("x-labels", ()) else None
