@@ -15,6 +15,7 @@ from onehall.contracts.questions import (
     Question,
     conditional_documents,
     decimals,
+    held_licence,
     unit_conversion,
 )
 from onehall.contracts.questions.question import DECIMALS, questions_of
@@ -101,13 +102,21 @@ def _errors_of_keywords(json_path: str, question: Question) -> Errors:
             yield f"{json_path}.{keyword}", localize("keyword-kind", key=keyword, kind=question.kind)
     if lacking := _lacking(question):
         yield json_path, localize("kind-needs", kind=question.kind, needs=lacking)
-    elif question.kind != "yes-no" and set(map(repr, question.choices)) != set(map(repr, field.get("x-labels", ()))):
+    elif question.kind != "yes-no" and not _has_all_labels(question):
         yield json_path, localize("labels")
     most = question.max_rows if question.columns else field.get("maxItems", len(question.choices))
     if field.get("minItems", 0) > most or Decimal(field.get("x-minimum", "-Inf")) > Decimal(
         field.get("x-maximum", "Inf")
     ):
         yield json_path, localize("empty-range", field=question.name)
+
+
+def _has_all_labels(question: Question) -> bool:
+    labels = question.schema.get("x-labels", ())
+    if question.name == held_licence.QUESTION and not question.choices:
+        # its other choices depend on the applicant
+        return set(labels) <= {held_licence.PAPER}
+    return set(map(repr, question.choices)) == set(map(repr, labels))
 
 
 def _lacking(question: Question) -> str | None:
