@@ -12,13 +12,16 @@ from chassis.util import clock, yaml_files
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
+from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source import publishing, templates
 from services.cases.item_editing.linking import commands as linking
+from services.cases.item_editing.linking import family_commands, family_rows
 
 LIST: Final = Path(__file__).with_suffix(".csv")
 _ENGLISH: Final = LIST.with_suffix(".en.yaml")
 _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
+_FAMILY: Final = "食品经营许可证"
 _TEMPLATES: Final = {
     "limited-company": {"department": "market-regulation"},
     "restaurant-licence": {"department": "market-regulation"},
@@ -37,12 +40,20 @@ def seed_guides(database: Database) -> None:
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
     if is_upgraded:
+        _confirm_family(database)
         linking.confirm_all_sure(database, "demo")
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, codes, online=True))
     if is_upgraded:
         copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
         _apply(database, replace(publishing.plan_files(database, copies), max_bulletins=0))
+
+
+def _confirm_family(database: Database) -> None:
+    with database.transaction() as session:
+        links = link_store.load(session)
+        rows = family_rows.list_family_rows(family_rows.load_services(session), links)
+        family_commands.save_families(session, family_commands.accept_proposed(rows, links, _FAMILY), "demo")
 
 
 def _add_english(value: Any, english: dict[str, str]) -> Any:

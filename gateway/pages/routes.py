@@ -71,6 +71,7 @@ from gateway.pages.counter import message_to_department as counter_message_form
 from gateway.pages.department import (
     case_systems,
     document_links,
+    families,
     item_opening,
     letters,
     monthly_findings,
@@ -304,6 +305,7 @@ for page_router in CITY:
 _add(item_preview.router)
 _add(item_opening.router)
 _add(document_links.router)
+_add(families.router)
 _add(item_review.router)
 _add(item_versions.router)
 _add(new_item.router)

@@ -58,7 +58,7 @@ class SheetReader:
     def read(self, content: bytes) -> list[Decision]:
         decisions = []
         try:
-            for line, row in _read_answered_rows(content):
+            for line, row in read_answered_rows(content, _READ):
                 try:
                     decisions.append(self._read_decision(line, row))
                 except WrongRow as wrong:
@@ -76,7 +76,7 @@ class SheetReader:
             return Decision(targets, Link())
         if answer != "是":
             raise WrongRow(translate("确认 must be 是, 不关联, 撤销 or empty"))
-        names = _split(row["证照类型"])
+        names = split_cell(row["证照类型"])
         if not 0 < len(names) <= MAX_TYPES or not all(map(is_type_name, names)):
             raise WrongRow(translate("证照类型 must name 1 to 10 types, separated by |"))
         for name in names:
@@ -89,7 +89,7 @@ class SheetReader:
 
     def _read_targets(self, line: int, row: Mapping[str, str]) -> list[Target]:
         name = normalize(row["材料名称"])
-        targets = [Target(name, item) for item in _split(row["仅限事项编码"])] or [Target(name)]
+        targets = [Target(name, item) for item in split_cell(row["仅限事项编码"])] or [Target(name)]
         for target in targets:
             if target not in self._targets:
                 raise WrongRow(translate("no such material is published; check its name and the items' codes"))
@@ -98,20 +98,22 @@ class SheetReader:
         return targets
 
 
-def _read_answered_rows(content: bytes) -> Iterator[tuple[int, dict[str, str]]]:
+def read_answered_rows(content: bytes, columns: Sequence[str]) -> Iterator[tuple[int, dict[str, str]]]:
     for table in table_reader.tables(content, shows_errors=True):
         _, first = next(table.rows, (0, []))
         headings = [cells.word(heading) for heading in first]
-        if not set(_READ) <= set(headings):
+        if not set(columns) <= set(headings):
             continue
         for line, values in table.rows:
             texts = (csv_writer.unescape_formula(cells.folded(value)) for value in values)
-            row = dict.fromkeys(_READ, "") | dict(zip(headings, texts, strict=False))
+            row = dict.fromkeys(columns, "") | dict(zip(headings, texts, strict=False))
             if row["确认"]:
                 yield line, row
         return
-    raise BrokenTable(0, translate("the first row must have the headings {headings}").format(headings=", ".join(_READ)))
+    raise BrokenTable(
+        0, translate("the first row must have the headings {headings}").format(headings=", ".join(columns))
+    )
 
 
-def _split(cell: str) -> list[str]:
+def split_cell(cell: str) -> list[str]:
     return [part.strip() for part in cell.replace("｜", "|").split("|") if part.strip()]

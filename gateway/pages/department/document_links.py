@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
@@ -26,13 +27,14 @@ router = APIRouter(prefix=HERE)
 class Position:
     """The part of the list to which people return after each decision."""
 
-    tab: LinkState
+    tab: str
     q: str
     number: int
+    base: str = HERE
 
     def url(self, path: str = "", **changes: str | int) -> str:
         query = {"tab": self.tab, "q": self.q, "page": self.number} | changes
-        return f"{HERE}{path}?{urlencode({name: value for name, value in query.items() if value != ''})}"
+        return f"{self.base}{path}?{urlencode({name: value for name, value in query.items() if value != ''})}"
 
 
 async def _read_position(tab: LinkState = "sure", q: SearchText = "", number: PageNumber = 1) -> Position:
@@ -62,7 +64,7 @@ async def confirm_document_links(page: ThisPage, at: At) -> Response:
         return await _show_list(page, at, 409, page.translate("links.changed"))
     except ActionNotAllowed:
         return await _show_list(page, at, 409)
-    return await _publish(page, at)
+    return await publish(page, at, _show_list)
 
 
 @router.get("/report")
@@ -103,10 +105,12 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
         return await _show_list(page, at, 409, page.translate("links.changed"))
     except ActionNotAllowed:
         return await _show_list(page, at, 409)
-    return await _publish(page, at)
+    return await publish(page, at, _show_list)
 
 
-async def _publish(page: Page, at: Position) -> Response:
+async def publish(
+    page: Page, at: Position, show_list: Callable[[Page, Position, int, str], Awaitable[Response]]
+) -> Response:
     """Publish batches for as long as a proxy waits. The list offers to go on with the rest."""
     deadline = time.monotonic() + MAX_SECONDS
     count = 0
@@ -118,7 +122,7 @@ async def _publish(page: Page, at: Position) -> Response:
         if not batch["left"] or time.monotonic() > deadline:
             break
     if refused:
-        return await _show_list(page, at, 409, page.translate("links.refused", codes=", ".join(refused)))
+        return await show_list(page, at, 409, page.translate("links.refused", codes=", ".join(refused)))
     return RedirectResponse(at.url(saved=1, count=count), 303)
 
 

@@ -33,6 +33,7 @@ _FAMILIES: Final = {
     "channels": "channel",
     "handling": "handling",
     "collection": "item-collection",
+    "effect": "result-effect",
     "holder": "document-holder",
     "verified_identity": "verified-identity",
     "themes": "theme",
@@ -158,6 +159,11 @@ class _Words:
         outline["steps"] = _Entries({each["code"]: self._step(each, form) for each in item.get("steps", ())})
         outline["result"] = self._with_form(item.get("result", {}), "granted") | {"code": _certificate_of(item)}
         outline["result"]["shape"] = outline["result"].pop("form", None)
+        effects = outline["result"].get("situation_effects", {})
+        exceptions = (entry for entry in item.get("situations", ()) if entry["code"] in effects)
+        outline["result"]["situation_effects"] = _Entries(
+            {entry["code"]: {"name": entry["name"], "effect": effects[entry["code"]]} for entry in exceptions}
+        )
         papers = item.get("papers", {})
         outline["papers"] = _Entries({code: each for code, each in papers.items() if len(each) > 1})
         # a part's own codes mean nothing here: the review has a table of its questions and documents

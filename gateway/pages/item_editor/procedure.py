@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any, Final
 
 from gateway import city
-from gateway.pages.item_editor import conditions, paste_parser, result_validity, router_factory
+from gateway.pages.item_editor import conditions, paste_parser, result_effect, result_validity, router_factory
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
     answers,
@@ -49,11 +49,12 @@ def cards(e: Editing) -> list[Card]:
     ]
     fee = [*fee_fields(e), field(e, "guide.fee", is_rare=not e.get(("guide", "fee")))]
     result = list(_result(e))
-    kept = e.rest(("result",), ["code", "asks", *(str(each.path[1]) for each in result)])
+    kept = e.rest(("result",), ["code", "asks", *result_effect.KEYS, *(str(each.path[1]) for each in result)])
     return [
         Card("limits", t("item-card.limits"), fields=limits),
         Card("cost", t("item-card.fee"), fields=fee),
         _steps(e),
+        result_effect.effect_card(e),
         Card("result", t("item-card.result"), ("result",), result, kept=kept),
         question_list(e, "granted", t("item-card.granted"), ("result", "asks")),
     ]

@@ -35,7 +35,7 @@ _PREVIEWS: Final = {"questions": "form", "parts": "form"}
 def router_of(tab: str, cards: Cards) -> APIRouter:
     router = APIRouter()
     path = f"/department/items/{{code:code}}/{tab}"
-    with_papers = tab in ("service", "documents")
+    with_papers = tab in ("service", "documents", "procedure")
 
     @router.get(path, name=f"show_item_{tab}")
     async def show(page: ThisPage, code: str) -> Response:

@@ -63,6 +63,10 @@ class ItemDraft(TypedDict):
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
     often_absent: NotRequired[list[OftenAbsent]]
+    result_types: NotRequired[list[str]]
+    """The `papers` whose families it can join."""
+    family_type: NotRequired[str]
+    """The type that is confirmed for its result. It is empty for a payment and a plain decision."""
     links: NotRequired[dict[str, ConfirmedLink]]
     """The links that apply to its documents, by their names."""
     bundle: NotRequired[Bundle]

@@ -3,6 +3,7 @@ which of them the platform holds itself."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
@@ -12,6 +13,7 @@ from typing import Any, Literal
 from chassis.util import yaml_files
 
 _FILE = Path(__file__).parent / "papers.yaml"
+_IDENTITY_DOCUMENT = re.compile("(?:身份证|护照|驾驶证|签证|[居停]留(?:许可)?证|出入境(?:通行)?证|旅行证)件?》?$")
 
 DocumentKinds = Mapping[str, Mapping[str, Any]]
 
@@ -52,6 +54,11 @@ def shipped_types() -> Mapping[str, DocumentType]:
         for code, kind in yaml_files.read_shipped(_FILE).items()
         if "held_by" in kind
     }
+
+
+def may_be_printed(name: str) -> bool:
+    """Identity and travel documents are never printed, also if a city adds them as types of its own."""
+    return _IDENTITY_DOCUMENT.search(name) is None
 
 
 def document_kinds_of(descriptions: Iterable[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

@@ -62,6 +62,7 @@ company-licence:
   issuer: {zh-Hans: 市场监督管理部门, zh-Hant: 市場監督管理部門, en: The market regulation office}
   given_by: {department: market-regulation}
   held_by: company
+  printed: false
   spellings: [工商营业执照, 工商执照, 法人营业执照]
   short_name: {zh-Hans: 营业执照, zh-Hant: 營業執照, en: Business licence}
 premises-documents:

@@ -14,6 +14,7 @@ from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.result_fields import NUMBER, find_granted_days, granted_in
 from services.cases.catalogue.source.compiler import missing_to_open
 from services.cases.catalogue.source.question_compiler import compile_questions
+from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.validation import item_rules
 from services.cases.city.cross_region.issuing_authority import Issuer, name_on_results
 from services.cases.core import case_creation
@@ -57,7 +58,7 @@ def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dic
         return preview | {"problems": validation_errors.problems_of(source)}
     # otherwise the made-up answers would find real cases that have the same
     item = ServiceItem({key: value for key, value in description.items() if key != "counts_once"})
-    own = report.files[0].items[item.code]
+    own = with_family(report.files[0].items[item.code], report.links)
     preview["item"] = {key: value for key, value in description.items() if key not in missing_to_open(own)}
     validator = validation.validator(description["form"])
     example = validation.as_filed(description["example"], validator)

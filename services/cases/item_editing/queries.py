@@ -35,6 +35,13 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
         shown["papers"] |= {kind: known.name for kind, known in links.types.items()}
         shown["often_absent"] = list_often_absent(tx, shown["source"])
         shown["links"] = _find_links(shown["source"], links)
+        own = tx.catalogue.get(code).result if code in tx.catalogue else None
+        shown["result_types"] = [
+            *links.types,
+            *(kind for kind in issued if not (own and own.is_issuer and own.code == kind)),
+        ]
+        if code in links.results:
+            shown["family_type"] = links.results[code].type
     return shown
 
 

@@ -26,6 +26,8 @@ TRANSLATED_SOURCES = [
     ROOT / "cli/common/output.py",
     ROOT / "cli/commands/catalogue/open_and_close.py",
     ROOT / "cli/commands/catalogue/document_links.py",
+    ROOT / "cli/commands/catalogue/families.py",
+    ROOT / "cli/commands/catalogue/family_sheet.py",
     ROOT / "cli/commands/catalogue/link_sheet.py",
 ]
 

@@ -12,8 +12,13 @@ from chassis.domain.document_name_detection import is_about_others, names_applic
 from chassis.util.spreadsheets.cells import word
 from onehall.contracts.questions.form import ID_CARD, Holder
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
+from services.cases.catalogue.item_result import Effect
+
+Effects = tuple[tuple[str, Effect], ...]
+"""Pairs of a situation's code and its effect, or one pair for the `WHOLE_SERVICE`."""
 
 ALL_ITEMS: Final = ""
+WHOLE_SERVICE: Final = ""
 _OF_ORGANISATIONS: Final = re.compile("营业执照|法人证书|法定代表人")
 
 
@@ -23,6 +28,16 @@ class Link:
 
     types: tuple[str, ...] = ()
     holder: Holder = "other"
+
+
+@dataclass(frozen=True, slots=True)
+class ResultLink:
+    """What a service does with documents of a type. A payment and a plain decision have no type."""
+
+    effects: Effects
+    type: str = ""
+    is_unlimited: bool = False
+    is_handed_back: bool = False
 
 
 class Target(NamedTuple):
@@ -74,6 +89,7 @@ class Links:
     own_types: Mapping[str, DocumentType] = field(default_factory=dict)
     # Version skew with 0.5: it would announce a paper at the approval, whatever the item says.
     may_announce_collection: bool = False
+    results: Mapping[str, ResultLink] = field(default_factory=dict)
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping
+from dataclasses import asdict
 from datetime import datetime
 from typing import Final
 
@@ -12,12 +13,16 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from onehall.contracts.release import release_of
 from services.cases.catalogue.document_kinds import DocumentType
-from services.cases.catalogue.links.model import Link, Links, Target
+from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
 
 _LOAD: Final = text(
     """
     SELECT (SELECT json_agg(json_build_array(name, item, types, holder)) FROM document_links) AS links,
         ARRAY(SELECT version FROM finished_releases) AS finished,
+        (SELECT json_agg(linked) FROM (
+            SELECT item, json_object_agg(situation, effect) AS effects, type, is_unlimited, is_handed_back
+            FROM result_links GROUP BY item, type, is_unlimited, is_handed_back
+        ) AS linked) AS results,
         (SELECT jsonb_object_agg(code, name) FROM document_types) AS types
     """
 )
@@ -37,6 +42,14 @@ _SAVE: Final = text(
     SET types = excluded.types, holder = excluded.holder, confirmed_by = :author, confirmed_at = :at
     """
 )
+_DELETE_RESULTS: Final = text("DELETE FROM result_links WHERE item = ANY(:items)")
+_ADD_RESULTS: Final = text(
+    """
+    INSERT INTO result_links (item, situation, effect, type, is_unlimited, is_handed_back, confirmed_by, confirmed_at)
+    SELECT *, :author, :at FROM json_to_recordset(CAST(:rows AS json))
+        AS link(item text, situation text, effect text, type text, is_unlimited boolean, is_handed_back boolean)
+    """
+)
 
 
 def load(session: Session) -> Links:
@@ -45,6 +58,12 @@ def load(session: Session) -> Links:
         {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
         may_announce_collection=any(release_of(version) >= release_of("0.6.0") for version in row.finished),
+        results={
+            link["item"]: ResultLink(
+                tuple(sorted(link["effects"].items())), link["type"], link["is_unlimited"], link["is_handed_back"]
+            )
+            for link in row.results or ()
+        },
     )
 
 
@@ -62,3 +81,15 @@ def save(session: Session, changes: Mapping[Target, Link | None], author: str, a
             row |= {"types": link.types, "holder": link.holder}
         rows.append(row)
     session.execute(_SAVE, {"rows": json.dumps(rows), "author": author, "at": at})
+
+
+def save_results(session: Session, changes: Mapping[str, ResultLink | None], author: str, at: datetime) -> None:
+    """`None` takes an item's link back."""
+    rows = []
+    for item, link in changes.items():
+        if link:
+            rows += [
+                asdict(link) | {"item": item, "situation": code, "effect": effect} for code, effect in link.effects
+            ]
+    session.execute(_DELETE_RESULTS, {"items": list(changes)})
+    session.execute(_ADD_RESULTS, {"rows": json.dumps(rows), "author": author, "at": at})

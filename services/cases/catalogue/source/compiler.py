@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from chassis.domain import department_codes
 from services.cases.catalogue.in_memory import LANGUAGES
+from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.links.model import NO_LINKS, Links
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.handling_compiler import compile_handling
@@ -24,6 +25,7 @@ from services.cases.catalogue.source.question_compiler import (
     compile_questions,
     defaults,
 )
+from services.cases.catalogue.source.result_links import waive_own_result, with_family
 from services.cases.catalogue.source.step_compiler import compile_steps, is_plain
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
@@ -83,7 +85,7 @@ def list_regions(source: Source) -> list[str]:
 
 def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_LINKS) -> Description:
     """Return the description of one of the source's items."""
-    own = split_by_region(source)[code]
+    own = with_family(split_by_region(source)[code], links)
     region = str(own["region"])
     item: Description = {"version": 1, "kind": "public-service", "level": level_of(region), "audience": "individual"}
     item |= {key: value for key, value in own.items() if key not in ONLY_IN_SOURCES}
@@ -177,6 +179,8 @@ def _expand_documents(item: Description, links: Links) -> None:
     documents = item["documents"]
     if isinstance(documents, dict):
         documents, papers = compile_documents(item, links)
+        if "effect" in item.get("result", ()):
+            documents = waive_own_result(documents, ItemResult.of(item["result"]))
         item["documents"] = documents
         item |= {"papers": papers | item.get("papers", {})} if papers else {}
     may_follow = any(each.get("may_follow") for each in documents)

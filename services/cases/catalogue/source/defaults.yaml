@@ -111,3 +111,12 @@ remark:
       hint: {zh-Hans: 还有什么要告诉工作人员的，可以写在这里, en: Write here anything else that the office should know.}
       kind: long-text
       optional: true
+# what the officer enters for a licence of a confirmed family, because no list has it
+licence:
+  licence_number: {title: {zh-Hans: 证照编号, en: Licence number}, public: true, example: 示例第0001号}
+  licence_particulars:
+    title: {zh-Hans: 载明事项, en: Particulars}
+    hint: {zh-Hans: 如地点、范围、类别，将印在证照上, en: "Such as the site, the scope or the class. They are printed on the licence."}
+    max: 300
+    optional: true
+  valid_until: {title: {zh-Hans: 有效期至, en: Valid until}, kind: date, example: "2099-12-31"}

@@ -246,9 +246,10 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
 
 
 def _find_relinked(plan: Plan, links: Links) -> set[str]:
-    """Return the planned items with a material whose link has changed since the plan was made."""
+    """Return the planned items whose family or links have changed since the plan was made."""
     names = {target.name for target, _ in links.confirmed.items() ^ plan.links.confirmed.items()}
-    return {
+    in_families = {code for code, _ in links.results.items() ^ plan.links.results.items()}
+    return in_families | {
         code
         for code, version in plan.requested.items()
         for document in ServiceItem(version.description).documents

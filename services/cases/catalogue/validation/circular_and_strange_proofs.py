@@ -142,6 +142,9 @@ def _errors_of_document(graph: ProofGraph, item: Description, index: int, docume
             yield _error(item, index, "strange", document_kind, error_messages.localize("nobody-gives"))
     if not all(graph.is_known(document_kind) for document_kind in accepted):
         return
+    # holders of a paper licence hand it in to have it changed
+    if "effect" in item.get("result", ()) and item["result"]["code"] in accepted and document["source"] == "applicant":
+        return
     source, first = document["source"], accepted[0]
     if source == "applicant" and all(_is_held(graph, document_kind) for document_kind in accepted):
         yield _error(item, index, "strange", first, _why_held(graph, first))

@@ -24,6 +24,7 @@ from services.cases.catalogue.links.model import Link, Links, Target, normalize
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.item_editing.linking.family_rows import list_outdated_services, load_services
 from services.cases.item_editing.linking.materials import list_outdated_items, load_materials
 from services.cases.item_editing.linking.rows import Row, list_rows
 from services.cases.rules.validation import field_error
@@ -98,7 +99,9 @@ def confirm_all_sure(database: Database, author: str) -> LinksPublished:
 
 def publish_all(database: Database) -> LinksPublished:
     with database.transaction() as session:
-        codes = order_for_batches(session, list_outdated_items(load_materials(session), store.load(session)))
+        links = store.load(session)
+        outdated = list_outdated_items(load_materials(session), links)
+        codes = order_for_batches(session, outdated + list_outdated_services(load_services(session), links))
     total = LinksPublished(published=0, refused={}, left=0)
     for start in range(0, len(codes), BATCH_SIZE):
         batch = publish_batch(database, codes[start:])
@@ -110,7 +113,7 @@ def publish_all(database: Database) -> LinksPublished:
 def order_for_batches(session: Session, codes: Sequence[str]) -> list[str]:
     """Put the parts of bundles first. Published apart, they would no longer share a document."""
     parts = {part["item"] for bundle in catalogue_store.load_open_bundles(session).values() for part in bundle["parts"]}
-    return sorted(codes, key=lambda code: code not in parts)
+    return sorted(dict.fromkeys(codes), key=lambda code: code not in parts)
 
 
 def publish_batch(

@@ -7,7 +7,6 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import feature_gates
-from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import cache
@@ -15,22 +14,9 @@ from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.linking import commands
-from tests.support.cases.city import Replica
+from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, City, guide
 from tests.support.checks.sql_counter import counting
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
-from tests.support.servers.command_line import call_command
-
-OPERATOR = Actor("olga", "web", roles=("operator",))
-SUPERVISOR = Actor("sue", "web", roles=("officer", "supervisor"), department="agriculture")
-COMPANY = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act="bob", acr=2)
-PERSON = Actor("ann", "web", scopes=("cases",), acr=2)
-
-
-def guide(code, name, *materials, department="agriculture"):
-    source = {"code": code, "name": name, "department": department, "region": "511602", "audience": "any"}
-    documents = {f"m-{number}": material for number, material in enumerate(materials)}
-    return source | {"generated": True, "promised_days": 3, "statutory_days": 9, "documents": documents}
-
 
 GUIDES = [
     guide("pond", "养殖证核发", "营业执照副本"),
@@ -40,45 +26,9 @@ GUIDES = [
 ]
 
 
-class City:
-    def __init__(self, database):
-        self.database = database
-        self.replica = Replica(database, base_url="http://localhost:8000")
-        self.pages = staff_client(self.replica, None, ("operator",))
-
-    def apply(self, plan):
-        with self.database.transaction() as session:
-            return publishing.apply(session, plan, clock.now()).codes
-
-    def call(self, actor, method, *arguments, **options):
-        self.replica.call("refresh_catalogue")
-        return self.replica.call(method, *arguments, actor=actor, **options)
-
-    def document(self, code, index=0):
-        return self.call(PERSON, "get_item", code)["documents"][index]
-
-    def row(self, state, name, actor=OPERATOR):
-        (group,) = self.call(actor, "list_document_links", state, name)["groups"]
-        (row,) = group["rows"]
-        return row["id"]
-
-    def post(self, path, fields):
-        return self.pages.post(f"/department/document-links{path}", data=fields, headers=HEADERS)
-
-    def run(self, *arguments):
-        environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
-        return call_command(environment, "catalogue", "links", *arguments)
-
-    def file(self, actor, code, method="submit_case"):
-        return self.call(actor, method, code, self.call(actor, "get_item", code)["example"], documents=[])["number"]
-
-
 @pytest.fixture(scope="module")
 def imported(cases_database):
-    city = City(cases_database)
-    city.apply(publishing.plan_import(cases_database, GUIDES))
-    city.apply(publishing.plan_opening(cases_database, [source["code"] for source in GUIDES], online=True))
-    return city
+    return City(cases_database, GUIDES)
 
 
 @pytest.fixture

@@ -1,0 +1,100 @@
+"""Writes the services and what their results do as a sheet, and reads what people have decided in it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final
+
+from chassis.util.spreadsheets import cells, csv_writer
+from chassis.util.spreadsheets.table_reader import BrokenTable
+from cli.commands.catalogue.link_sheet import WrongRow, read_answered_rows, split_cell
+from cli.common.i18n import translate
+from onehall.contracts.responses.families import WITHOUT_DOCUMENT
+from services.cases.catalogue.item_result import Effect
+from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, Links, ResultLink
+from services.cases.item_editing.linking.commands import find_or_make_type, is_type_name
+from services.cases.item_editing.linking.family_commands import FamilyDecision
+from services.cases.item_editing.linking.family_rows import FamilyRow, Service, name_type
+
+_READ: Final = ("证照类型", "作用", "长期有效", "交回原证", "确认", "情形", "事项编码")
+_STATES: Final = {"proposed": "待确认", "confirmed": "已确认", "unknown": "未识别"}
+_EFFECTS: Final[dict[str, Effect]] = {
+    "核发": "issues",
+    "变更": "replaces",
+    "延续": "renews",
+    "注销": "ends",
+    "给付": "pays",
+    "决定": "decides",
+}
+_LABELS: Final = {effect: label for label, effect in _EFFECTS.items()}
+
+
+def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
+    table = [["事项名称", *_READ, "状态", "部门"]]
+    for row in sorted(rows, key=lambda row: (list(_STATES).index(row.state), name_type(row, links), row.first.name)):
+        service = row.first
+        effects = dict(row.link.effects)
+        codes = [WHOLE_SERVICE] if WHOLE_SERVICE in effects else list(service.situations)
+        labels = "|".join(_LABELS[effects.get(code, "decides")] for code in codes)
+        terms = ["是" if is_set else "" for is_set in (row.link.is_unlimited, row.link.is_handed_back)]
+        # the bar at the end keeps Excel from rounding a code that has only digits
+        items = "".join(f"{sibling.code}|" for sibling in row.services)
+        notes = [_name_situations(service), items, _STATES[row.state], service.department]
+        table.append([service.name, name_type(row, links), labels, *terms, "", *notes])
+    return csv_writer.write_file(table)
+
+
+class FamilySheetReader:
+    def __init__(self, rows: Sequence[FamilyRow], links: Links, new_types: Iterable[str]) -> None:
+        """A type that is neither known, proposed nor among `new_types` counts as misspelt."""
+        self._links = links
+        self._new_types = set(filter(is_type_name, [*new_types, *(row.new_type for row in rows)]))
+        self._services = {service.code: service for row in rows for service in row.services}
+        self._lines: dict[str, int] = {}
+        self.errors: list[tuple[int, str]] = []
+
+    def read(self, content: bytes) -> list[FamilyDecision]:
+        decisions = []
+        try:
+            for line, row in read_answered_rows(content, _READ):
+                try:
+                    decisions += [self._decide(line, row, code) for code in split_cell(row["事项编码"]) or [""]]
+                except WrongRow as wrong:
+                    self.errors.append((line, str(wrong)))
+        except BrokenTable as broken:
+            self.errors.append((broken.args[0] or 1, broken.args[1]))
+        return decisions
+
+    def _decide(self, line: int, row: Mapping[str, str], code: str) -> FamilyDecision:
+        service = self._services.get(code)
+        if service is None or self._lines.setdefault(code, line) != line:
+            raise WrongRow(translate("事项编码 must name services of the printed sheet, each in one row only"))
+        if cells.word(row["确认"]) == "撤销":
+            return FamilyDecision([service], None)
+        if row["确认"] != "是" or not {row["长期有效"], row["交回原证"]} <= {"是", "否", ""}:
+            raise WrongRow(translate("确认 must be 是, 撤销 or empty; 长期有效 and 交回原证 must be 是, 否 or empty"))
+        effects = _read_effects(row, service)
+        name = row["证照类型"]
+        is_known = name in self._new_types or find_or_make_type(self._links, name).code in self._links.types
+        if not is_known and not WITHOUT_DOCUMENT.issuperset(dict(effects).values()):
+            raise WrongRow(translate("there is no type {name}; correct it, or use --add-type").format(name=repr(name)))
+        link = ResultLink(effects, is_unlimited=row["长期有效"] == "是", is_handed_back=row["交回原证"] == "是")
+        return FamilyDecision([service], link, name)
+
+
+def _read_effects(row: Mapping[str, str], service: Service) -> Effects:
+    labels = split_cell(cells.word(row["作用"]))
+    if not labels or not set(labels) <= _EFFECTS.keys():
+        raise WrongRow(translate("作用 must be one of {effects}").format(effects=", ".join(_EFFECTS)))
+    if len(labels) == 1:
+        return ((WHOLE_SERVICE, _EFFECTS[labels[0]]),)
+    situations = _name_situations(service)
+    if len(labels) != len(service.situations) or cells.word(row["情形"]) != cells.word(situations):
+        raise WrongRow(
+            translate("作用 needs one word, or one for each of today's 情形: {names}").format(names=situations)
+        )
+    return tuple((code, _EFFECTS[label]) for code, label in zip(service.situations, labels, strict=True))
+
+
+def _name_situations(service: Service) -> str:
+    return "|".join(service.situations.values())

@@ -1,0 +1,118 @@
+"""The pages on which operators and supervisors say what the results of their services do."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends
+from starlette.datastructures import FormData
+from starlette.responses import Response
+
+from gateway.pages.department import document_links
+from gateway.pages.department.document_links import Position, publish
+from gateway.pages.department.item_opening import Count, PageNumber
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import SearchText
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.responses.document_links import MAX_TYPE_NAME
+from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyState
+
+HERE: Final = f"{document_links.HERE}/families"
+router = APIRouter(prefix=HERE)
+
+
+async def _read_position(tab: FamilyState = "proposed", q: SearchText = "", number: PageNumber = 1) -> Position:
+    return Position(tab, q, number, HERE)
+
+
+At = Annotated[Position, Depends(_read_position)]
+
+
+@router.get("")
+async def list_families(page: ThisPage, at: At, saved: bool = False, count: Count = 0) -> Response:
+    return await _show_list(page, at, notice=page.translate("links.saved", count=count) if saved else "")
+
+
+@router.post("")
+async def confirm_family(page: ThisPage, at: At) -> Response:
+    posted = await page.form()
+    _ = page.signed_in
+    rows = [str(row) for row in posted.getlist("row")]
+    try:
+        if rows and "take_back" in posted:
+            await page.call(cases.take_back_family, rows)
+        elif rows:
+            await page.call(cases.confirm_family, rows, _read_changes(posted))
+        elif "publish" not in posted:
+            return await _show_list(page, at, 422, page.translate("families.choose-row"))
+    except InvalidInput:
+        return await _show_list(page, at, 422, page.translate("links.bad-name", limit=MAX_TYPE_NAME))
+    except (NotFound, ActionNotAllowed) as error:
+        return await _show_conflict(page, at, error)
+    return await publish(page, at, _show_list)
+
+
+@router.get("/edit")
+async def edit_family_member(page: ThisPage, at: At, row: SearchText = "") -> Response:
+    return await _show_member(page, at, row, {}, {})
+
+
+@router.post("/edit")
+async def save_family_member(page: ThisPage, at: At, row: SearchText = "") -> Response:
+    posted = await page.form()
+    _ = page.signed_in
+    changes = _read_changes(posted)
+    changes["type"] = text_in(posted, "type")
+    changes["effects"] = {
+        key.removeprefix("effect-"): text_in(posted, key) for key in posted if key.startswith("effect-")
+    }
+    if changes["type"] and changes["new_type"]:
+        return await _show_member(page, at, row, changes, {"type": page.translate("families.one-type")})
+    try:
+        await page.call(cases.confirm_family, [row], changes)
+    except InvalidInput as invalid:
+        name = invalid.faults[0]["pointer"].removeprefix("/")
+        key = {"type": "links.choose-type", "new_type": "links.bad-name"}.get(name, "links.changed")
+        return await _show_member(page, at, row, changes, {name: page.translate(key, limit=MAX_TYPE_NAME)})
+    except (NotFound, ActionNotAllowed) as error:
+        return await _show_conflict(page, at, error)
+    return await publish(page, at, _show_list)
+
+
+def _read_changes(posted: FormData) -> FamilyChanges:
+    return {
+        "new_type": text_in(posted, "new_type"),
+        "is_unlimited": "unlimited" in posted,
+        "is_handed_back": "hand_back" in posted,
+    }
+
+
+async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAllowed) -> Response:
+    if isinstance(error, NotFound):
+        return await _show_list(page, at, 409, page.translate("links.changed"))
+    return await _show_list(page, at, 409, page.translate("families.foreign") if "foreign-type" in error.args else "")
+
+
+async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:
+    found = await page.call(cases.list_families, at.tab, at.q, at.number)
+    return page.render(
+        "department/families.html", status, found=found, at=at, tabs=FAMILY_STATES, fault=fault, saved=notice
+    )
+
+
+async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges, faults: dict[str, str]) -> Response:
+    try:
+        found = await page.call(cases.get_family_member, row)
+    except NotFound as error:
+        return await _show_conflict(page, at, error)
+    member: dict[str, Any] = {**found["family"], **found["family"]["members"][0], **typed}
+    return page.render(
+        "department/family_member.html",
+        422 if faults else 200,
+        member=member,
+        at=at,
+        faults=faults,
+        types=[(code, page.translate.pick(name)) for code, name in found["types"].items()],
+        effects=[(effect, page.translate.word("result-effect", effect)) for effect in EFFECTS],
+    )

@@ -1,0 +1,56 @@
+"""The services with what their results do, as proposed or confirmed."""
+
+from typing import Final, Literal, TypedDict, get_args
+
+FamilyState = Literal["proposed", "unknown", "confirmed"]
+FAMILY_STATES: Final[tuple[FamilyState, ...]] = get_args(FamilyState)
+EFFECTS: Final = ("issues", "replaces", "renews", "ends", "pays", "decides")
+WITHOUT_DOCUMENT: Final = frozenset({"pays", "decides"})
+
+
+class FamilyMember(TypedDict):
+    """One service in all regions in which it has the same link or proposal. The `id` changes with that."""
+
+    id: str
+    name: str
+    items: list[str]
+    situations: dict[str, str]
+    effects: dict[str, str]
+    """By the situation's code, or under the empty code for the whole service."""
+
+
+class Family(TypedDict):
+    """A department's services for one type. Payments and plain decisions have neither `type` nor `new_type`."""
+
+    department: dict[str, str]
+    type: str
+    new_type: str
+    is_printed: bool
+    is_unlimited: bool
+    is_handed_back: bool
+    members: list[FamilyMember]
+
+
+class FamilyList(TypedDict):
+    families: list[Family]
+    counts: dict[FamilyState, int]
+    types: dict[str, dict[str, str]]
+    page: int
+    pages: int
+    outdated: int
+    can_link: bool
+
+
+class MemberDetail(TypedDict):
+    family: Family
+    types: dict[str, dict[str, str]]
+
+
+class FamilyChanges(TypedDict, total=False):
+    """What is confirmed otherwise than proposed. The name in `new_type` wins over `type`."""
+
+    type: str
+    new_type: str
+    effects: dict[str, str]
+    is_unlimited: bool
+    is_handed_back: bool

@@ -1,0 +1,92 @@
+"""Compiles a confirmed family to the keys of `result`. What the source says wins over it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.domain.document_name_detection import material_name
+from onehall.contracts.questions.company import COMPANY_ANSWERS
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
+from services.cases.catalogue.document_kinds import may_be_printed
+from services.cases.catalogue.item_result import GIVES_DOCUMENT, ItemResult
+from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
+from services.cases.catalogue.result_fields import VALID_UNTIL
+from services.cases.catalogue.source.document_compiler import in_long_form
+from services.cases.catalogue.source.question_compiler import defaults
+
+
+def takes_family(source: Mapping[str, Any]) -> bool:
+    """A result keeps a code of its own, because other items and programs name it."""
+    return "parts" not in source and not in_long_form(source.get("result", {})).keys() & {"effect", "code"}
+
+
+def with_family(source: dict[str, Any], links: Links) -> dict[str, Any]:
+    """Return one region's source as if its family, and what follows from the type, were written in it."""
+    result = in_long_form(source.get("result", {}))
+    link = links.results.get(source["code"])
+    if link and takes_family(source):
+        result |= _compile_effects(link, source)
+        if link.type:
+            result = _compile_licence(link, source, result) | {"name": links.types[link.type].name}
+            source = _with_company_questions(source, link, links)
+        elif result["effect"] == "pays":
+            result.setdefault("form", "payment")
+    if "effect" not in result:
+        return source
+    if known := links.types.get(result.get("code", "")):
+        result.setdefault("name", known.name)
+        if not known.several:
+            result.setdefault("one_per_holder", True)
+        if known.code in links.own_types:
+            source = source | {"papers": {known.code: {"name": known.name}} | source.get("papers", {})}
+    if (known and not known.is_printed) or not may_be_printed(material_name(result)):
+        result["electronic"] = False
+    return source | {"result": result}
+
+
+def waive_own_result(documents: list[dict[str, Any]], result: ItemResult) -> list[dict[str, Any]]:
+    """Make the service's own result optional where it issues that: a first passport needs no passport."""
+    waived = []
+    for document in documents:
+        situations = document.get("only_if", {}).get(SITUATION, ())
+        effects = {result.effect_for({SITUATION: code}) for code in situations} or result.effects
+        if "issues" in effects and document["proofs"] == [result.code] and document.get("holder") == "applicant":
+            waived.append(document | dict.fromkeys(document.keys() & {"required", "required_then"}, False))
+        else:
+            waived.append(document)
+    return waived
+
+
+def _compile_effects(link: ResultLink, source: Mapping[str, Any]) -> dict[str, Any]:
+    """A situation that was added after the others were confirmed one by one touches no licence."""
+    confirmed = dict(link.effects)
+    usual = confirmed.get(WHOLE_SERVICE, "decides")
+    effects = {entry["code"]: confirmed.get(entry["code"], usual) for entry in source.get("situations", ())}
+    first = next(iter(effects.values()), usual)
+    if exceptions := {code: effect for code, effect in effects.items() if effect != first}:
+        return {"effect": first, "situation_effects": exceptions}
+    return {"effect": first}
+
+
+def _compile_licence(link: ResultLink, source: Mapping[str, Any], written: dict[str, Any]) -> dict[str, Any]:
+    result = {"code": link.type, "form": "certificate", "electronic": True} | written
+    if link.is_handed_back:
+        result.setdefault("hand_back", True)
+    is_described = "asks" in written or "granted" in written or written.get("electronic")
+    has_holder = "fields" in written or ("form" not in source and source.get("applicant") is not False)
+    if is_described or not has_holder or GIVES_DOCUMENT.isdisjoint(dict(link.effects).values()):
+        return result
+    asks = dict(defaults()["licence"])
+    if link.is_unlimited or any(key.startswith("valid") for key in written):
+        del asks[VALID_UNTIL]
+    # without `complete`, a program's approval would issue a licence that is valid for ever
+    return {"asks": asks, "complete": True} | result
+
+
+def _with_company_questions(source: dict[str, Any], link: ResultLink, links: Links) -> dict[str, Any]:
+    """A change must be able to state a company's new address, although its guide names no business licence."""
+    is_generic = source.get("audience") == "any" and not source.keys() & {"asks", "form", "applicant"}
+    if is_generic and "replaces" in dict(link.effects).values() and links.types[link.type].held_by != "person":
+        return source | {"applicant": list(COMPANY_ANSWERS)}
+    return source

@@ -1,0 +1,147 @@
+"""What the page of families reads and decides: all services for operators, and their own for supervisors."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Final, cast
+
+from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.document_kinds import may_be_printed, shipped
+from services.cases.catalogue.links import store
+from services.cases.catalogue.links.model import Effects, Links, ResultLink, normalize
+from services.cases.core.transaction import Transaction
+from services.cases.item_editing.linking.commands import can_link
+from services.cases.item_editing.linking.family_commands import FamilyDecision, save_families
+from services.cases.item_editing.linking.family_rows import (
+    FamilyRow,
+    Service,
+    list_family_rows,
+    list_outdated_services,
+    load_services,
+    name_type,
+)
+from services.cases.item_editing.linking.queries import decides_for_city, require_may_link
+
+_FAMILIES_PER_PAGE: Final = 8
+_MAX_MEMBERS: Final = 40
+
+
+def load_own_services(tx: Transaction) -> list[Service]:
+    require_may_link(tx.actor)
+    services = load_services(tx.session)
+    if decides_for_city(tx.actor):
+        return services
+    return [service for service in services if is_competent(tx.actor, service.department, service.region)]
+
+
+def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> FamilyList:
+    services = load_own_services(tx)
+    links = store.load(tx.session)
+    rows = list_family_rows(services, links)
+    found = [row for row in rows if normalize(q) in normalize(f"{row.first.name}|{name_type(row, links)}")]
+    families = group_rows([row for row in found if row.state == state])
+    starts = range(0, len(families), _FAMILIES_PER_PAGE)
+    page = max(1, min(page, len(starts)))
+    shown = families[(page - 1) * _FAMILIES_PER_PAGE : page * _FAMILIES_PER_PAGE]
+    return {
+        "families": [_family_view(tx, members, links) for members in shown],
+        "counts": dict(Counter(row.state for row in found)),
+        "types": {code: known.name for code, known in links.types.items()},
+        "page": page,
+        "pages": len(starts),
+        "outdated": len(list_outdated_services(services, links)),
+        "can_link": can_link(tx.session),
+    }
+
+
+def get_member(tx: Transaction, row_id: str) -> MemberDetail:
+    rows = _require_rows(tx, [row_id])
+    links = store.load(tx.session)
+    return {"family": _family_view(tx, rows, links), "types": {code: known.name for code, known in links.types.items()}}
+
+
+def confirm_family(tx: Transaction, ids: Sequence[str], changes: FamilyChanges) -> None:
+    decisions = []
+    for row in _lock_rows(tx, ids):
+        link = ResultLink(
+            effects=cast(Effects, tuple(changes.get("effects", {}).items())) or row.link.effects,
+            type=changes.get("type", row.link.type),
+            is_unlimited=changes.get("is_unlimited", row.link.is_unlimited),
+            is_handed_back=changes.get("is_handed_back", row.link.is_handed_back),
+        )
+        decisions.append(FamilyDecision(row.services, link, changes.get("new_type", row.new_type)))
+    before = store.load(tx.session)
+    saved = save_families(tx.session, decisions, tx.actor.subject)
+    if not decides_for_city(tx.actor):
+        _require_own_types(tx, {link.type for link in saved.values() if link and link.type}, before)
+
+
+def take_back_family(tx: Transaction, ids: Sequence[str]) -> None:
+    save_families(tx.session, [FamilyDecision(row.services, None) for row in _lock_rows(tx, ids)], tx.actor.subject)
+
+
+def group_rows(rows: Sequence[FamilyRow]) -> list[list[FamilyRow]]:
+    """Return the families, the most complete first, each in the order of a licence's life."""
+    groups = defaultdict(list)
+    for row in sorted(rows, key=lambda row: (EFFECTS.index(row.link.effects[0][1]), row.first.name, row.id)):
+        groups[row.first.department, row.new_type, replace(row.link, effects=())].append(row)
+    ordered = sorted(groups.values(), key=lambda group: -len({pair[1] for row in group for pair in row.link.effects}))
+    return [group[start : start + _MAX_MEMBERS] for group in ordered for start in range(0, len(group), _MAX_MEMBERS)]
+
+
+def _require_own_types(tx: Transaction, types: Collection[str], links: Links) -> None:
+    """Only operators let a department issue or end what is another's, as in the editor."""
+    owners = defaultdict(set)
+    for item in tx.catalogue.all():
+        if item.code in links.results:
+            owners[links.results[item.code].type].add(item.department)
+        elif item.result:
+            owners[item.result.code].add(item.department)
+    for code in types:
+        departments = {*owners[code], *shipped().get(code, {}).get("given_by", {}).values()}
+        if departments and tx.actor.department not in departments:
+            raise ActionNotAllowed("link", "foreign-type")
+
+
+def _lock_rows(tx: Transaction, ids: Sequence[str]) -> list[FamilyRow]:
+    require_may_link(tx.actor)
+    catalogue_store.lock(tx.session)
+    return _require_rows(tx, ids)
+
+
+def _require_rows(tx: Transaction, ids: Sequence[str]) -> list[FamilyRow]:
+    """Raise `NotFound` also for a row that somebody has decided in the meantime."""
+    rows = {row.id: row for row in list_family_rows(load_own_services(tx), store.load(tx.session))}
+    for row_id in ids:
+        if row_id not in rows:
+            raise NotFound("link", row_id[:64])
+    return [rows[row_id] for row_id in ids]
+
+
+def _family_view(tx: Transaction, rows: Sequence[FamilyRow], links: Links) -> Family:
+    row = rows[0]
+    known = links.types.get(row.link.type)
+    return {
+        "department": tx.catalogue.department_name(row.first.department) or {"zh-Hans": row.first.department},
+        "type": row.link.type,
+        "new_type": row.new_type,
+        "is_printed": (known is None or known.is_printed) and may_be_printed(name_type(row, links)),
+        "is_unlimited": row.link.is_unlimited,
+        "is_handed_back": row.link.is_handed_back,
+        "members": list(map(_member_view, rows)),
+    }
+
+
+def _member_view(row: FamilyRow) -> FamilyMember:
+    return {
+        "id": row.id,
+        "name": row.first.name,
+        "items": [service.code for service in row.services],
+        "situations": row.first.situations,
+        "effects": dict(row.link.effects),
+    }

@@ -1,0 +1,102 @@
+"""Saves what the results of services do, for the page and the command line. `commands` publishes them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from chassis.db import change_log
+from chassis.db.database import Session
+from chassis.util import clock
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.responses.document_links import MAX_TYPE_NAME
+from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
+from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.links import store
+from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize
+from services.cases.catalogue.links.proposals import Proposal, Proposer
+from services.cases.item_editing.linking.commands import Decision, can_link, find_or_make_type, is_type_name, save_links
+from services.cases.item_editing.linking.family_rows import FamilyRow, Service, name_type
+from services.cases.item_editing.linking.materials import load_materials
+from services.cases.rules.validation import field_error
+
+
+@dataclass(frozen=True, slots=True)
+class FamilyDecision:
+    """Without a `link`, the stored one is taken back. The name in `new_type` wins over the link's type."""
+
+    services: Sequence[Service]
+    link: ResultLink | None
+    new_type: str = ""
+
+
+def accept_proposed(rows: Sequence[FamilyRow], links: Links, type_name: str) -> list[FamilyDecision]:
+    proposed = (row for row in rows if row.state == "proposed" and (row.link.type or row.new_type))
+    members = (row for row in proposed if normalize(name_type(row, links)) == normalize(type_name))
+    return [FamilyDecision(row.services, row.link, row.new_type) for row in members]
+
+
+def save_families(session: Session, decisions: Sequence[FamilyDecision], author: str) -> dict[str, ResultLink | None]:
+    """Return what has changed, by item. Raise `InvalidInput`, or `ActionNotAllowed` during an upgrade."""
+    if not can_link(session):
+        raise ActionNotAllowed("link", "upgrade-unfinished")
+    catalogue_store.lock(session)
+    links = store.load(session)
+    changes = {}
+    added = []
+    for decision in decisions:
+        link = decision.link and _complete(decision.link, decision, links)
+        if link and link.type and link.type not in links.types:
+            added.append(find_or_make_type(links, decision.new_type))
+        changes |= {service.code: link for service in decision.services if links.results.get(service.code) != link}
+    store.add_types(session, added)
+    store.save_results(session, changes, author, clock.now())
+    for code, link in changes.items():
+        change_log.record(session, "link", code, _describe(link), author)
+    _link_own_materials(session, changes, author)
+    return changes
+
+
+def _complete(link: ResultLink, decision: FamilyDecision, links: Links) -> ResultLink:
+    effects = dict(link.effects)
+    for service in decision.services:
+        if not effects or effects.keys() not in ({WHOLE_SERVICE}, service.situations.keys()):
+            raise InvalidInput([field_error("/effects", "required", list(service.situations))])
+    if any(effect not in EFFECTS for effect in effects.values()):
+        raise InvalidInput([field_error("/effects", "enum", list(EFFECTS))])
+    if len(set(effects.values())) == 1:
+        effects = {WHOLE_SERVICE: link.effects[0][1]}
+    link = replace(link, effects=tuple(sorted(effects.items())))
+    if WITHOUT_DOCUMENT.issuperset(effects.values()):
+        return ResultLink(link.effects)
+    if decision.new_type:
+        if not is_type_name(decision.new_type):
+            raise InvalidInput([field_error("/new_type", "maxLength", MAX_TYPE_NAME)])
+        return replace(link, type=find_or_make_type(links, decision.new_type).code)
+    if link.type not in links.types:
+        raise InvalidInput([field_error("/type", "enum", sorted(links.types))])
+    return link
+
+
+def _link_own_materials(session: Session, changes: Mapping[str, ResultLink | None], author: str) -> None:
+    """Link each material that surely names the licence of its own service, so that a held one need not be uploaded."""
+    wanted = {code: Link((link.type,), "applicant") for code, link in changes.items() if link and link.type}
+    if not wanted:
+        return
+    links = store.load(session)
+    proposer = Proposer(links.types.values())
+    decisions = []
+    for material in load_materials(session):
+        service = material.service
+        link = wanted.get(service.item)
+        if link is None or links.find(material.name, service) or service.is_about_others:
+            continue
+        if proposer.propose(material.name) == Proposal(link, is_sure=True):
+            decisions.append(Decision([Target(normalize(material.name), service.item)], link))
+    save_links(session, decisions, author)
+
+
+def _describe(link: ResultLink | None) -> str:
+    if link is None:
+        return "result taken back"
+    return f"result {', '.join(dict.fromkeys(dict(link.effects).values()))} {link.type}".strip()

@@ -1,0 +1,133 @@
+"""Lists the published services whose sources leave open what their results do, with their links or proposals."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.domain.document_name_detection import material_name
+from onehall.contracts.responses.families import FamilyState
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.links.family_proposals import FamilyProposer
+from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
+from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.catalogue.source.compiler import Source, split_by_region
+from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
+from services.cases.catalogue.source.result_links import takes_family, with_family
+
+_SOURCES: Final = text(
+    """
+    SELECT v.code, to_json(written) AS source,
+        jsonb_path_query_first(content, '$.result ? (exists(@.effect))') AS result
+    FROM published_items JOIN item_versions v USING (code, version), json_to_record(source) AS written(
+        code json, name json, main_item json, department json, region json, regions json, situations json,
+        result json, parts json, form json, applicant json
+    )
+    WHERE source IS NOT NULL AND NOT content ? 'withdrawn'
+    ORDER BY v.code
+    """
+)
+_ONLY_DECIDES: Final = ResultLink(((WHOLE_SERVICE, "decides"),))
+
+
+@dataclass(frozen=True, slots=True)
+class Service:
+    code: str
+    name: str
+    department: str
+    region: str
+    situations: dict[str, str]
+    source: Source
+    published: Mapping[str, Any]
+    """The published result, if it has an effect."""
+
+    def is_outdated(self, links: Links) -> bool:
+        if self.code not in links.results or not self.published:
+            return self.code in links.results or bool(self.published)
+        wanted = with_family(self.source, links)["result"]
+        if any(wanted.get(key) != self.published.get(key) for key in ("effect", "situation_effects", "hand_back")):
+            return True
+        if wanted.get("code", self.published["code"]) != self.published["code"]:
+            return True
+        written = in_long_form(self.source.get("result", {}))
+        if "asks" in written or "asks" not in wanted:
+            return False
+        return (VALID_UNTIL in wanted["asks"]) != (VALID_UNTIL in granted_in({"result": self.published}))
+
+
+@dataclass(frozen=True, slots=True)
+class FamilyRow:
+    """The services of one name and department, in all regions."""
+
+    state: FamilyState
+    link: ResultLink
+    new_type: str
+    services: list[Service]
+
+    @property
+    def first(self) -> Service:
+        return self.services[0]
+
+    @property
+    def id(self) -> str:
+        first = self.first
+        return short_hash(self.state, repr(self.link), self.new_type, first.department, first.name, *first.situations)
+
+
+def load_services(session: Session) -> list[Service]:
+    services = []
+    for row in sliced(session.execute(_SOURCES).all()):
+        source = split_by_region({key: value for key, value in row.source.items() if value is not None}).get(row.code)
+        if source and takes_family(source):
+            services.append(read_service(source, row.result or {}))
+    return services
+
+
+def read_service(source: Source, published: Mapping[str, Any]) -> Service:
+    return Service(
+        code=source["code"],
+        name=material_name(source),
+        department=source["department"],
+        region=str(source["region"]),
+        situations={situation["code"]: material_name(situation) for situation in source.get("situations", ())},
+        source=source,
+        published=published,
+    )
+
+
+def list_outdated_services(services: Iterable[Service], links: Links) -> list[str]:
+    return [service.code for service in services if service.is_outdated(links)]
+
+
+def list_family_rows(services: Sequence[Service], links: Links) -> list[FamilyRow]:
+    proposer = FamilyProposer(links.types.values())
+    proposals = {}
+    effects_of_type: dict[str, set[str]] = defaultdict(set)
+    for service in sliced(services):
+        main_item = material_name({"name": service.source.get("main_item", "")})
+        result = material_name(service.source.get("result", ""))
+        if proposed := proposer.propose(service.name, main_item, result, service.situations):
+            proposals[service.code] = proposed
+            effects_of_type[proposed.new_type].update(dict(proposed.effects).values())
+    relatives = {link.type: link for link in links.results.values()}
+    rows: dict[str, FamilyRow] = {}
+    for service in sliced(services):
+        proposal = proposals.get(service.code)
+        if link := links.results.get(service.code):
+            row = FamilyRow("confirmed", link, "", [service])
+        elif proposal and (not proposal.is_implied or effects_of_type[proposal.new_type] != {"issues"}):
+            link = replace(relatives.get(proposal.type, _ONLY_DECIDES), effects=proposal.effects, type=proposal.type)
+            row = FamilyRow("proposed", link, proposal.new_type, [service])
+        else:
+            row = FamilyRow("unknown", _ONLY_DECIDES, "", [service])
+        rows.setdefault(row.id, replace(row, services=[])).services.append(service)
+    return list(rows.values())
+
+
+def name_type(row: FamilyRow, links: Links) -> str:
+    return links.types[row.link.type].name["zh-Hans"] if row.link.type else row.new_type

@@ -1,0 +1,131 @@
+"""Departments confirm families on the real pages, with the command and in the editor."""
+
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import feature_gates
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from services.cases.catalogue.source import publishing
+from services.cases.item_editing.linking import commands
+from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR, City, guide
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
+
+URL = "/department/document-links/families"
+GUIDES = [
+    guide("new", "养蜂证核发", "养蜂证"),
+    guide("change", "养蜂证变更", "原养蜂证"),
+    guide("end", "养蜂证注销", "申请表"),
+    guide("stall", "摊位登记", "申请表", department="commerce")
+    | {"situations": [{"code": "open", "name": "开业"}, {"code": "close", "name": "停业"}]},
+]
+
+
+@pytest.fixture(scope="module")
+def imported(cases_database):
+    return City(cases_database, GUIDES, "families")
+
+
+@pytest.fixture
+def city(imported):
+    with imported.database.transaction() as session:
+        session.execute(text("DELETE FROM result_links"))
+    commands.publish_all(imported.database)
+    return imported
+
+
+def list_rows(city, state, name):
+    (family,) = city.call(OPERATOR, "list_families", state, name)["families"]
+    return [member["id"] for member in family["members"]]
+
+
+def get_result(city, code):
+    return city.call(PERSON, "get_item", code)["result"]
+
+
+def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
+    before = get_result(city, "new")
+    form = PageForm(city.pages.get(f"{URL}?q=养蜂").text, "family-1").fields
+    assert city.post("/families", form).status_code == 422
+    form |= {"row": list_rows(city, "proposed", "养蜂")}
+    assert "count=3" in city.post("/families", form).headers["location"]
+    assert city.post("/families", form).status_code == 409
+
+    assert city.apply(publishing.plan_import(city.database, [GUIDES[0] | {"promised_days": 2}, *GUIDES[1:]])) == ["new"]
+    results = [get_result(city, code) for code in ("new", "change", "end")]
+    assert [result["effect"] for result in results] == ["issues", "replaces", "ends"]
+    assert {result["code"] for result in results} == set(city.document("change")["proofs"])
+    assert results[0]["granted"]["required"] == ["licence_number", "valid_until"]
+    assert not city.document("new")["required"]
+    assert city.call(OPERATOR, "list_families", "confirmed")["outdated"] == 0
+
+    city.post("/families", {"row": list_rows(city, "confirmed", "养蜂"), "unlimited": "1"})
+    assert get_result(city, "new")["granted"]["required"] == ["licence_number"]
+    city.post("/families", {"row": list_rows(city, "confirmed", "养蜂"), "take_back": "1"})
+    assert get_result(city, "new") == before
+
+
+def test_each_situation_gets_its_effect(city):
+    (row,) = list_rows(city, "unknown", "摊位")
+    form = PageForm(city.pages.get(f"{URL}/edit?row={row}").text, "effects").fields
+    form |= {"effect-open": "issues", "effect-close": "ends"}
+    assert city.post(f"/families/edit?row={row}", form).status_code == 422
+    for effects in ({"open": "pays"}, {"": "prints"}):
+        with pytest.raises(InvalidInput, match="/effects"):
+            city.call(OPERATOR, "confirm_family", [row], {"effects": effects})
+    city.post(f"/families/edit?row={row}", form | {"new_type": "摊位卡"})
+    assert get_result(city, "stall")["situation_effects"] == {"close": "ends"}
+
+
+def test_a_supervisor_decides_only_about_their_own_services_and_licences(city):
+    stall = list_rows(city, "unknown", "摊位")
+    for request in (
+        ("list_families", "proposed"),
+        ("get_family_member", *stall),
+        ("confirm_family", stall, {}),
+        ("take_back_family", stall),
+    ):
+        with pytest.raises(NotPermitted):
+            city.call(replace(SUPERVISOR, roles=("officer", "editor")), *request)
+    with pytest.raises(NotFound):
+        city.call(SUPERVISOR, "confirm_family", stall, {})
+    city.call(SUPERVISOR, "confirm_family", list_rows(city, "proposed", "养蜂"), {})
+    with pytest.raises(ActionNotAllowed, match="foreign-type"):
+        city.call(
+            replace(SUPERVISOR, department="commerce"),
+            "confirm_family",
+            stall,
+            {"new_type": "养蜂证", "effects": {"": "ends"}},
+        )
+    assert list_rows(city, "unknown", "摊位") == stall
+
+
+def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path, monkeypatch):
+    sheet = tmp_path / "families.csv"
+    printed = city.run()[1].replace("养蜂证,注销,,,", "养蜂证,注销,,是,是")
+    sheet.write_text(printed.replace("摊位登记,,决定,,,", "摊位登记,摊贩卡,核发|注销,,,是"))
+    assert "there is no type" in city.run(str(sheet))[2]
+    assert "effect" not in get_result(city, "end")
+    assert "2 services updated" in city.run(str(sheet), "--add-type", "摊贩卡")[1]
+    assert get_result(city, "end")["hand_back"]
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    assert "upgrade finish" in city.run("--confirm", "养蜂证")[2]
+
+
+def test_an_editor_previews_the_licence_and_can_state_another_effect(city):
+    city.run("--confirm", "养蜂证")
+    assert "证照编号" in str(city.call(SUPERVISOR, "get_item_preview", "new", "result", "", None)["printed"])
+    editor = staff_client(city.replica, "agriculture")
+    url = "/department/items/change/procedure"
+    page = editor.get(url).text
+    assert "按已确认的关联" in page
+    editor.post(url, data=PageForm(page, "editor").fields | {"effect.result.effect": "renews"}, headers=HEADERS)
+    draft = city.call(SUPERVISOR, "get_item_draft", "change")
+    written = draft["source"]["result"]
+    assert (written["effect"], written["code"], written["electronic"]) == (
+        "renews",
+        get_result(city, "new")["code"],
+        True,
+    )
+    assert city.call(SUPERVISOR, "review_item_draft", "change", "submit", draft["revision"]) == "submitted"

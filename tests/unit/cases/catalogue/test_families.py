@@ -1,0 +1,88 @@
+"""Families are proposed from names, and compiled without a change to the source."""
+
+from copy import deepcopy
+
+import pytest
+
+from services.cases.catalogue.document_kinds import DocumentType, shipped_types
+from services.cases.catalogue.links.family_proposals import FamilyProposer
+from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.catalogue.validation import rules
+
+PROPOSER = FamilyProposer(shipped_types().values())
+GUIDE = {"code": "first", "name": "办证", "department": "agriculture", "region": "511602", "generated": True}
+GUIDE |= {"promised_days": 3, "statutory_days": 9}
+ISSUES = (("", "issues"),)
+
+
+@pytest.mark.parametrize(
+    ("name", "result", "expected"),
+    [
+        ("养蜂证的审核（新申请）", "", "issues 养蜂证"),
+        ("养蜂证核发(遗失补发)", "", "replaces 养蜂证"),
+        ("延续排水许可", "", "renews 排水许可证"),
+        ("注销《中华人民共和国残疾人证》", "注销通知书", "ends cn-disability-card"),
+        ("开办餐馆", "食品经营许可证", "issues cn-food-business-licence"),
+        ("农机驾驶证核发", "", "issues 农机驾驶证"),
+        ("高龄津贴发放", "", "pays "),
+        ("占道许可", "准予决定书", None),
+        ("往来港澳通行证旅游签注", "", None),
+        ("残疾人证查询", "", None),
+        ("开具参保证明", "", None),
+    ],
+)
+def test_a_name_proposes_an_effect_and_a_type(name, result, expected):
+    proposal = PROPOSER.propose(name, "", result, {})
+    assert (proposal and f"{proposal.effects[0][1]} {proposal.type or proposal.new_type}") == expected
+
+
+def test_situations_have_their_own_effects_unless_they_are_reasons_to_cancel():
+    assert PROPOSER.propose("养蜂证", "", "", {"a": "新办", "b": "终止"}).effects == (("a", "issues"), ("b", "ends"))
+    assert PROPOSER.propose("养蜂证注销", "", "", {"a": "期满未延续", "b": "停业"}).effects == (("", "ends"),)
+
+
+@pytest.mark.parametrize("code", ["cn-passport", "resident-identity-card", "cn-driving-licence", "city-card"])
+@pytest.mark.parametrize("is_written", [False, True])
+def test_an_identity_document_is_never_printed(code, is_written):
+    own_types = {"city-card": DocumentType("city-card", in_all_languages("临时身份证"))}
+    links = Links(own_types=own_types, results={"first": ResultLink(ISSUES, code)})
+    written = {"result": {"code": code, "effect": "issues", "electronic": True}} if is_written else {}
+    result = compile_item(GUIDE | written, "first", online=True, links=links)["result"]
+    assert (result["code"], result["electronic"]) == (code, False)
+
+
+def test_the_own_result_is_optional_only_where_it_is_issued_and_a_new_situation_only_decides():
+    situations = [{"code": code, "name": code} for code in ("new", "end", "later")]
+    documents = {code: {"name": "护照", "if": {"situation": [code]}} for code in ("new", "end")}
+    source = GUIDE | {"situations": situations, "documents": documents}
+    before = deepcopy(source)
+    family = ResultLink((("end", "ends"), ("new", "issues")), "cn-passport")
+    links = Links({Target("护照"): Link(("cn-passport",), "applicant")}, results={"first": family})
+    item = compile_item(source, "first", online=True, links=links)
+    assert [document["required_then"] for document in item["documents"]] == [False, True]
+    assert item["result"]["situation_effects"] == {"end": "ends", "later": "decides"}
+    assert source == before
+    assert rules.errors_of([item]) == []
+
+
+def test_guides_that_need_each_others_licence_are_published():
+    names = {"city-a": "甲证", "city-b": "乙证"}
+    links = Links(
+        {Target(name): Link((code,), "applicant") for code, name in names.items()},
+        {code: DocumentType(code, in_all_languages(name)) for code, name in names.items()},
+        results={"first": ResultLink(ISSUES, "city-a"), "second": ResultLink(ISSUES, "city-b")},
+    )
+    sources = [GUIDE | {"documents": {"other": "乙证"}}, GUIDE | {"code": "second", "documents": {"other": "甲证"}}]
+    assert rules.errors_of([compile_item(source, source["code"], online=True, links=links) for source in sources]) == []
+
+
+def test_a_hand_made_change_may_ask_for_the_paper_licence():
+    result = {"code": "bee-card", "form": "certificate", "electronic": True}
+    change = {"code": "second", "documents": {"old": {"name": "原证", "proofs": ["bee-card"]}}}
+    sources = [
+        GUIDE | {"result": result | {"effect": "issues"}},
+        GUIDE | change | {"result": result | {"effect": "replaces"}},
+    ]
+    assert rules.errors_of([compile_item(source, source["code"], online=True) for source in sources]) == []
