@@ -130,7 +130,7 @@ from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
 from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
-from gateway.pages.results import case_result, certificates, verify
+from gateway.pages.results import case_result, certificates, licence_changes, verify
 from gateway.web import download_fallback
 
 ROUTERS: list[tuple[APIRouter, str]] = []
@@ -191,6 +191,7 @@ for part in (
 for page_router in (
     registration.router,
     password_reset.invitations,
+    licence_changes.router,
     certificates.router,
     progress_by_code.router,
     progress_by_code.codes,
@@ -260,6 +261,7 @@ for page_router in KIOSK_FILING:
     _add(page_router, KIOSK_CHANNEL.base)
 for part in (hidden_recommendations, push_notifications, inbox, device_approval, notification_status, pictures):
     _add(part.router, APP_CHANNEL.base)
+_add(licence_changes.router, APP_CHANNEL.base)
 _add(certificates.router, APP_CHANNEL.base)
 for channel in (APP_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL):
     _add(progress_by_code.codes, channel.base)

@@ -19,7 +19,7 @@ from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
-from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
+from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, ServiceUnavailable, TooManyDrafts
 from onehall.contracts.responses.licences import LicenceDraft
 
 router = APIRouter(prefix="/certificates")
@@ -35,7 +35,11 @@ async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(
     if page.holder.mandate and page.holder.mandate.all_items:
         # a handler for some services has no list, and finds their certificates with the cases
         return RedirectResponse(f"{page.channel.base}/cases", 303)
-    found = await page.rpc.by(page.holder).call(cases.list_certificates, cursor, PAGE_SIZE)
+    account = None
+    # people must be able to show a certificate while `identity` is down
+    with suppress(ServiceUnavailable):
+        account = await page.rpc.by(page.holder).call(identity.get_known_facts)
+    found = await page.rpc.by(page.holder).call(cases.list_certificates, cursor, PAGE_SIZE, account)
     describe_granted = partial(granted_in_words, translate=page.translate)
     return page.render(
         "results/certificates.html",

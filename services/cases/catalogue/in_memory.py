@@ -240,6 +240,13 @@ class Catalogue:
 
         return dict(sorted(issuers, key=lambda each: precedence(*each)))
 
+    @cached_property
+    def family_members(self) -> list[str]:
+        """The codes of the items that give a licence of a family."""
+        return [
+            code for code, item in sliced(self._items.items()) if item.result and item.result.effects & GIVES_DOCUMENT
+        ]
+
     def family_of(self, document_type: str) -> list[ServiceItem]:
         """Return the services that issue, replace or end this type, in all regions. Closed and withdrawn ones count,
         because their results remain."""

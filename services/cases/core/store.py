@@ -196,6 +196,10 @@ _HAS_OPEN = text(
     "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND status = ANY (:open)"
     " AND coalesce(form ->> 'held_licence' = :licence, item = :item))"
 )
+_OPEN_BY_LICENCE = text(
+    "SELECT form ->> 'held_licence' AS licence, number FROM cases"
+    " WHERE applicant = :applicant AND status = ANY (:open) AND form ->> 'held_licence' IS NOT NULL ORDER BY number"
+)
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
@@ -341,6 +345,12 @@ def has_filed_since(session: Session, applicant: str, item: str, since: datetime
     """Return whether the person has filed a case of the item since that time. Withdrawn cases do not count."""
     found = session.execute(_FILED_SINCE, {"applicant": applicant, "item": item, "since": since})
     return bool(found.scalar_one())
+
+
+def list_open_by_licence(session: Session, applicant: str) -> dict[str, str]:
+    """Map the numbers of licences to the newest open case that acts on each."""
+    rows = session.execute(_OPEN_BY_LICENCE, {"applicant": applicant, "open": list(OPEN)})
+    return {row.licence: row.number for row in rows}
 
 
 def has_open(session: Session, applicant: str, item: str, licence: str) -> bool:

@@ -500,7 +500,14 @@ OF_AREAS = {
     *("list_answers", "list_earlier_files"),
     *("list_companies", "list_company_access_log"),
     *("list_made_requests", "list_asked_requests"),
-    *("list_department_items", "list_blank_forms", "list_draft_documents", "list_document_links", "list_families"),
+    *(
+        "list_department_items",
+        "list_blank_forms",
+        "list_draft_documents",
+        "list_document_links",
+        "list_families",
+        "list_licence_changes",
+    ),
     *("list_staff_for_sheet", "list_invited_staff"),
 }
 """The lists that are tested together with the rest of their area."""

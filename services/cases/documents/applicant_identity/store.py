@@ -18,6 +18,11 @@ _SAVE: Final = Prepared(
     " ON CONFLICT (number) DO UPDATE SET content = excluded.content",
 )
 _LIST: Final = text("SELECT number, content FROM case_filers WHERE number = ANY (CAST(:numbers AS text[]))")
+_OF_CASES: Final = text(
+    "SELECT cases.number, filer.number, filer.content FROM cases"
+    " JOIN case_filers AS filer ON filer.number = coalesce(cases.joint, cases.number)"
+    " WHERE cases.number = ANY (CAST(:numbers AS text[]))"
+)
 _LOCK: Final = text("SELECT content FROM case_filers WHERE number = :number FOR UPDATE")
 
 
@@ -43,6 +48,15 @@ def list_filers(tx: Transaction, numbers: list[str]) -> dict[str, Filer]:
         if record := decrypt(tx, number, content):
             filers[number] = record["filer"]
     return filers
+
+
+def list_matches(tx: Transaction, numbers: list[str]) -> dict[str, list[list[str]]]:
+    """Map the numbers of cases to the `matches` of their filing."""
+    matches = {}
+    for number, filing, content in tx.session.execute(_OF_CASES, {"numbers": numbers}):
+        if record := decrypt(tx, filing, content):
+            matches[number] = record["matches"]
+    return matches
 
 
 def lock(tx: Transaction, number: str) -> FilerRecord | None:

@@ -58,6 +58,10 @@ _OF_FILED_DRAFT = text(
     ORDER BY document
     """  # noqa: S608
 )
+_DOCUMENTS_OF_DRAFTS = text(
+    "SELECT CAST(draft AS text) AS draft, array_agg(document) AS documents FROM evidence"
+    " WHERE draft = ANY (CAST(:drafts AS uuid[])) AND status = ANY (:statuses) GROUP BY 1"
+)
 _NUMBER = text("SELECT number FROM evidence WHERE id = CAST(:id AS uuid)")
 _HAND_OVER = text("UPDATE evidence SET number = :number, draft = NULL WHERE id = CAST(:id AS uuid)")
 _END_OF_DRAFTS = text(
@@ -203,6 +207,11 @@ def list_states(session: Session, number: str, *, for_update: bool = False) -> l
 
 def list_of_draft(session: Session, cipher: DataCipher, draft: str) -> list[tuple[Evidence, Content]]:
     return [_decrypted(row, cipher) for row in session.execute(text(_OF_DRAFT), {"draft": draft})]
+
+
+def list_documents_of_drafts(session: Session, drafts: list[str], statuses: tuple[str, ...]) -> dict[str, list[str]]:
+    rows = session.execute(_DOCUMENTS_OF_DRAFTS, {"drafts": drafts, "statuses": list(statuses)})
+    return {row.draft: row.documents for row in rows}
 
 
 def list_of_filed_draft(

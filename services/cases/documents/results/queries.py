@@ -25,6 +25,7 @@ from services.cases.core.second_officer.domain import REOPEN, REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.documents.licences import family
+from services.cases.documents.licences.outdated import list_outdated
 from services.cases.documents.results import domain, holder, official_seals, store
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.documents.results.domain import Content, Result
@@ -134,11 +135,13 @@ def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:
     return {"may_revoke": is_possible and not is_shared, "may_ask_to_revoke": is_shared}
 
 
-def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def list_certificates(
+    tx: Transaction, cursor: str | None, limit: int | None, account: dict[str, Any] | None = None
+) -> dict[str, Any]:
     """List all the reader's own certificates with any status, the newest first.
 
     The first page also has `to_fetch`: results on paper that can be collected at a hall. Agents with a mandate have no
-    such list.
+    such list. With the `account`, `outdated` has the changed facts of each licence that states any.
     """
     require_holder(tx.actor)
     size, before = require_limit(limit), decode(cursor, lambda key: parse_id(key) is not None)
@@ -151,6 +154,8 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
         key=lambda row: row[0].id,
         view=lambda row: _view(tx, *row, day),
     )
+    if outdated := list_outdated(tx, account):
+        shown |= {"outdated": [[change["fact"] for change in found.facts] for found in outdated]}
     return shown | {"to_fetch": _to_fetch(tx) if before is None else []}
 
 

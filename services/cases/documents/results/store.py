@@ -120,6 +120,14 @@ _LICENCES = text(
     ORDER BY issued_at DESC, id LIMIT :most
     """  # noqa: S608
 )
+_APPROVALS = text(
+    f"""
+    SELECT {_COLUMNS}, content, (SELECT cases.form ->> 'situation' FROM cases WHERE cases.number = results.number)
+    FROM results WHERE holder = :holder AND decision = 'approved' AND status <> 'revoked'
+        AND (form = 'certificate' OR item = ANY (CAST(:items AS text[])))
+    ORDER BY status <> 'valid', issued_at DESC, id LIMIT 1000
+    """  # noqa: S608
+)
 _END_LICENCE = text(
     "UPDATE results SET status = :status, ended_at = coalesce(ended_at, :now), end_reason = :reason,"
     " replaced_by = CAST(:by AS uuid) WHERE id = CAST(:id AS uuid)"
@@ -267,6 +275,12 @@ def list_licences(
     """List a holder's approvals of this type or these items: all of one case, or else those that nothing has ended."""
     values = {"holder": holder, "paper": paper, "items": items, "number": number, "most": MAX_PER_TYPE}
     return [Licence(*_from_row(row[:-2], cipher), *row[-2:]) for row in map(tuple, session.execute(_LICENCES, values))]
+
+
+def list_approvals(session: Session, cipher: DataCipher, holder: str, items: list[str]) -> list[Licence]:
+    """List a holder's certificates and approvals of these items, with their predecessors."""
+    rows = session.execute(_APPROVALS, {"holder": holder, "items": items})
+    return [Licence(*_from_row(row[:-1], cipher), row[-1], None) for row in map(tuple, rows)]
 
 
 def end_licence(session: Session, licence: str, status: str, reason: str, by: Result) -> None:

@@ -16,6 +16,7 @@ from services.cases.filing.drafts import (
     device_handover,
     evidence,
     for_licence,
+    licence_changes,
     prefill_invalidation,
     quick_filing,
     renewal,
@@ -90,6 +91,8 @@ class DraftEntrypoints(CasesBase):
             return quick_filing.begin(tx, id, item, account, typed)
 
     fill_in_draft = rpc_in_transaction(quick_filing.fill_in)
+    list_licence_changes = rpc_in_transaction(licence_changes.list_licence_changes)
+    prepare_licence_changes = rpc_in_transaction(licence_changes.prepare_licence_changes)
     renew_certificate = rpc_in_transaction(renewal.renew_certificate)
     get_licence_choices = rpc_in_transaction(licence_choices.get_licence_choices)
     begin_for_licence = rpc_in_transaction(for_licence.begin_for_licence)
