@@ -38,7 +38,8 @@ def effect_card(e: Editing) -> Card:
             fields.append(
                 Field((*_EXCEPTIONS, code), name, "select", options=options, write=partial(_write_exception, e, code))
             )
-    return Card("effect", e.t("families.card"), (), fields)
+    is_linked = e.draft.get("family_type") and not e.get(_EFFECT)
+    return Card("effect", e.t("families.card"), fields=fields, hint=e.t("families.linked") if is_linked else "")
 
 
 def _is_about_licence(e: Editing) -> bool:

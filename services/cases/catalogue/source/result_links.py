@@ -73,7 +73,7 @@ def _compile_licence(link: ResultLink, source: Mapping[str, Any], written: dict[
     result = {"code": link.type, "form": "certificate", "electronic": True} | written
     if link.is_handed_back:
         result.setdefault("hand_back", True)
-    is_described = "asks" in written or "granted" in written or written.get("electronic")
+    is_described = "granted" in written or ("generated" not in source and written.get("electronic"))
     has_holder = "fields" in written or ("form" not in source and source.get("applicant") is not False)
     if is_described or not has_holder or GIVES_DOCUMENT.isdisjoint(dict(link.effects).values()):
         return result
@@ -81,7 +81,7 @@ def _compile_licence(link: ResultLink, source: Mapping[str, Any], written: dict[
     if link.is_unlimited or any(key.startswith("valid") for key in written):
         del asks[VALID_UNTIL]
     # without `complete`, a program's approval would issue a licence that is valid for ever
-    return {"asks": asks, "complete": True} | result
+    return {"complete": True} | result | {"asks": asks | written.get("asks", {})}
 
 
 def _with_company_questions(source: dict[str, Any], link: ResultLink, links: Links) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 
 _WORDS: Final = {
-    facts.NAME: "姓名|更名",
+    facts.NAME: "姓名|更名(?!称)",
     facts.COMPANY_NAME: "名称|更名",
     "company-address": "住所|(?<![产营库P器])地址",
     "representative": "法定代表人|法人代表|法人变更|变更法人|主要负责人",

@@ -17,7 +17,7 @@ from services.cases.catalogue.links.family_proposals import FamilyProposer
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.catalogue.source.compiler import Source, split_by_region
-from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
+from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.catalogue.source.result_links import takes_family, with_family
 
 _SOURCES: Final = text(
@@ -26,7 +26,7 @@ _SOURCES: Final = text(
         jsonb_path_query_first(content, '$.result ? (exists(@.effect))') AS result
     FROM published_items JOIN item_versions v USING (code, version), json_to_record(source) AS written(
         code json, name json, main_item json, department json, region json, regions json, situations json,
-        result json, parts json, form json, applicant json
+        result json, parts json, form json, applicant json, generated json
     )
     WHERE source IS NOT NULL AND NOT content ? 'withdrawn'
     ORDER BY v.code
@@ -54,8 +54,7 @@ class Service:
             return True
         if wanted.get("code", self.published["code"]) != self.published["code"]:
             return True
-        written = in_long_form(self.source.get("result", {}))
-        if "asks" in written or "asks" not in wanted:
+        if "asks" not in wanted:
             return False
         return (VALID_UNTIL in wanted["asks"]) != (VALID_UNTIL in granted_in({"result": self.published}))
 
