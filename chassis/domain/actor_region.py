@@ -29,7 +29,10 @@ class RegionalService(Service):
     # not a dependency provider: the first read of the directory may fail, and an error there would end the process
     @cached_property
     def actor(self) -> Actor:  # type: ignore[override]
-        return self.caller if self.caller.hall is None else with_region(self.caller, self.places)
+        actor = self.caller
+        if (actor.department or actor.has_role("clerk")) and self.places.successors:
+            actor = replace(actor, successors=self.places.successors)
+        return actor if actor.hall is None else with_region(actor, self.places)
 
 
 def with_region(actor: Actor, places: Places) -> Actor:

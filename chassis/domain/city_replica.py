@@ -19,6 +19,7 @@ from chassis.domain.places import Places
 from onehall.contracts.city import City, Site
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.events import CityAnnounced
+from onehall.contracts.successors import Successors
 
 log = logging.getLogger(__name__)
 
@@ -57,7 +58,10 @@ def content_of(city: City) -> str:
     directory = {kind: _with_only(entries[kind], names) for kind, names in _FIELDS.items()}
     directory["referrals"] = []
     site = {name: value for name, value in city["site"].items() if name != "privacy_notice"}
-    return json.dumps({"directory": directory, "site": site}, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
+    content: dict[str, Any] = {"directory": directory, "site": site}
+    if "handovers" in city:
+        content["handovers"] = city["handovers"]
+    return json.dumps(content, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
 
 
 def _with_only(entries: Iterable[Mapping[str, Any]], names: Collection[str]) -> list[dict[str, Any]]:
@@ -95,7 +99,9 @@ class CityCopy:
         # another greenlet may have read a later edition in the meantime
         if rows and rows[0].edition > self.edition:
             content = json.loads("".join(row.content for row in rows))
-            self.edition, self.places, self.site = rows[0].edition, Places.of(content["directory"]), content["site"]
+            self.places = Places.of(content["directory"], Successors(content.get("handovers", ())))
+            self.edition = rows[0].edition
+            self.site = content["site"]
         self.is_loaded = True
 
 

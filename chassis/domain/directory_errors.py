@@ -11,6 +11,7 @@ _LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 _USERS: Final = {
     "items": ("办事事项", "辦事事項", "Service items"),
     "cases": ("办件", "辦件", "Cases"),
+    "handovers": ("承接关系", "承接關係", "Handovers to a successor"),
     "offices": ("办理单位", "辦理單位", "Offices"),
     "halls": ("大厅", "大廳", "Halls"),
     "staff": ("工作人员或对接系统", "工作人員或對接系統", "Staff or API clients"),
@@ -62,6 +63,31 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "请先运行 onehall upgrade finish 完成升级，再设置队列。",
         "請先運行 onehall upgrade finish 完成升級，再設置隊列。",
         "Run `onehall upgrade finish` before you set up lines.",
+    ),
+    "successor-needed": (
+        "还有 {services} 个已开通的事项、{cases} 件在办件。请指定承接部门。",
+        "還有 {services} 個已開通的事項、{cases} 件在辦件。請指定承接部門。",
+        "It has open services ({services}) and open cases ({cases}). Name a successor.",
+    ),
+    "successor-closed": (
+        "承接部门本身已停用。请选择仍在办事的部门。",
+        "承接部門本身已停用。請選擇仍在辦事的部門。",
+        "The successor is closed itself. Choose a department that goes on working.",
+    ),
+    "successor-of-open": (
+        "停用后才能有承接部门。请同时停用，或不填承接部门。",
+        "停用後才能有承接部門。請同時停用，或不填承接部門。",
+        "Only a closed entry has a successor. Close it, too, or leave the successor empty.",
+    ),
+    "successor-upgrade": (
+        "请先运行 onehall upgrade finish 完成升级，再移交工作。",
+        "請先運行 onehall upgrade finish 完成升級，再移交工作。",
+        "Run `onehall upgrade finish` before you hand work over.",
+    ),
+    "doubled-department": (
+        "“{value}”已被 {other} 使用。如果是同一个部门，请停用它，并以本部门为承接部门。",
+        "「{value}」已被 {other} 使用。如果是同一個部門，請停用它，並以本部門為承接部門。",
+        "“{value}” already names {other}. If both are one department, close that one with this as its successor.",
     ),
     "required": ("请填写此项。", "請填寫此項。", "Fill this in."),
     "chinese-required": ("请填写简体中文。", "請填寫簡體中文。", "Enter the text in simplified Chinese, too."),

@@ -11,6 +11,7 @@ from chassis.domain.opening_hours import format_hours
 from chassis.domain.region_code import RegionCode
 from chassis.util import clock
 from onehall.contracts import city
+from onehall.contracts.successors import NO_SUCCESSORS, Successors
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,9 +86,10 @@ class Places:
     names: dict[str, dict[str, str]] = field(default_factory=dict)
     issuers: dict[tuple[str, str], Office] = field(default_factory=dict)
     departments: dict[str, dict[str, str]] = field(default_factory=dict)
+    successors: Successors = NO_SUCCESSORS
 
     @classmethod
-    def of(cls, directory: city.Directory) -> Self:
+    def of(cls, directory: city.Directory, successors: Successors = NO_SUCCESSORS) -> Self:
         """Index a directory whose texts have all languages, such as that of a `City`."""
         offices = [(each, _office(each)) for each in directory["offices"]]
         return cls(
@@ -96,6 +98,7 @@ class Places:
             {each["code"]: each["name"] for each in directory["regions"]},
             {(office.department, office.region): office for _, office in offices},
             {each["code"]: each["name"] for each in directory["departments"]},
+            successors,
         )
 
     def region_of(self, hall: str | None) -> str | None:

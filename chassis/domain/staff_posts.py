@@ -65,6 +65,7 @@ class Post:
             hall=self.hall,
             region=region,
             township=places.township_of(self.hall),
+            successors=places.successors,
         )
 
 

@@ -14,6 +14,7 @@ from chassis.util import clock, request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import Event
+from onehall.contracts.successors import Successors
 
 _INSERT = Prepared(
     "add_to_outbox",
@@ -32,7 +33,27 @@ _INSERT_ALL = Prepared(
     """,
 )
 
+_SUCCESSORS = "successors"
 _OLDEST = text("SELECT extract(epoch FROM now() - created_at) FROM outbox WHERE position IS NULL ORDER BY id LIMIT 1")
+
+
+def route_to_successors(session: Session, successors: Successors) -> None:
+    """Send the events that this connection adds from now on also under the codes of their departments' successors."""
+    session.info[_SUCCESSORS] = successors
+
+
+def _with_successors(session: Session, routing_key: str, other_keys: Sequence[str]) -> list[str]:
+    successors: Successors | None = session.info.get(_SUCCESSORS)
+    if not successors:
+        return list(other_keys)
+    keys = [routing_key, *other_keys]
+    for key in tuple(keys):
+        event_type, department, region, kind, item = key.rsplit(".", 4)
+        # a request for evidence has no region, and is encrypted for the one who is asked
+        if region != "-":
+            competent = successors.list_competent(department, region, item)
+            keys += [f"{event_type}.{code}.{region}.{kind}.{item}" for code in competent]
+    return list(dict.fromkeys(keys))[1:]
 
 
 def add(
@@ -57,7 +78,7 @@ def add(
             "subject": envelope.subject,
             "sequence": sequence,
             "routing_key": event.routing_key,
-            "other_keys": list(other_keys) or None,
+            "other_keys": _with_successors(session, event.routing_key, other_keys) or None,
             "body": envelope.to_json(),
         },
     )

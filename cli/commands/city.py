@@ -10,7 +10,7 @@ import yaml
 
 from chassis.domain import directory_errors
 from chassis.domain.places_file import InvalidPlacesFile
-from cli.commands import city_workbook
+from cli.commands import city_handover, city_workbook
 from cli.common import city_context
 from services.cases.city import places_file_transfer
 
@@ -21,6 +21,8 @@ def city() -> None:
 
 
 city.add_command(city_workbook.template)
+city.add_command(city_handover.merge)
+city.add_command(city_handover.move)
 
 
 @city.command("import")
@@ -81,6 +83,7 @@ def import_places_file(file: Path, dry_run: bool) -> None:
         raise click.ClickException("nothing was saved")
     for each in result["differences"]:
         click.echo(f"{each['change']}: {each['kind'].removesuffix('s')} {each['code']} {each['name']['zh-Hans']}")
+    city_handover.print_impact(result, city_context.read_directory(None)[0])
     counts = Counter(each["change"] for each in result["differences"])
     summary = ", ".join(f"{counts[change]:,} {change}" for change in ("added", "changed", "deleted"))
     click.echo(f"{summary}; nothing was saved (dry run)" if dry_run else summary)

@@ -83,6 +83,8 @@ def shown(entry: Entry, field: str, names: Names) -> str:
         return opening_hours.format_hours(value)
     if field == "region":
         return names.of["regions"].label(value)
+    if field == "successor":
+        return names.of["departments"].label(value)
     if field == "departments":
         value = map(names.of["departments"].label, value)
     return value if isinstance(value, str) else "、".join(value)
@@ -113,6 +115,8 @@ def _read(entry: Entry, row: Row, key: str, field: str, names: Names) -> Any:
         return word(row[key]) in yes
     if field == "departments":
         return None if word(row[key]) in ("全部", "所有", "全部部门") else resolve_all(row, key, field, names)
+    if field == "successor":
+        return resolve(row, key, "departments", plain_name(row[key]), names)
     if field == "phone":
         return _phone(row, key)
     return re.sub("[-.]", "", code_in(row, key)).upper() if field == "credit_code" else code_in(row, key)

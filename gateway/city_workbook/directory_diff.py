@@ -28,8 +28,8 @@ from onehall.contracts.fuzzy_lookup import Spellings
 _CONTACT: Final = ("address", "phone", "opening", "hours")
 _FIELDS: Final = {
     "regions": ("name", "closed"),
-    "departments": ("name", "aliases", "closed"),
-    "offices": ("name", "credit_code", *_CONTACT, "seal", "only_issues", "closed"),
+    "departments": ("name", "aliases", "closed", "successor"),
+    "offices": ("name", "credit_code", *_CONTACT, "seal", "only_issues", "closed", "successor"),
     "halls": ("name", "region", *_CONTACT, "departments", "closed"),
 }
 _OF_OFFICE: Final = ("full_name", "credit_code", *_CONTACT, "seal")
@@ -64,6 +64,8 @@ class _Planner:
         self.names = Names(directory)
         self.rows: dict[str, dict[str, Row]] = {kind: {} for kind in _FIELDS}
         """The first row of each entry in the workbook, by kind and code."""
+        self.closable: list[tuple[str, str, Row]] = []
+        """The kind and code of each department and office, with the row that says whether it is closed."""
 
     def add(self, regions: list[Row], departments: list[Row], halls: list[Row]) -> None:
         # rows with a code come first, because they say what the names in the other rows mean
@@ -73,6 +75,7 @@ class _Planner:
         for row in sorted(departments, key=lambda row: (not row["code"], not row["aliases"])):
             if department := self._add_department(row, aliases):
                 self._add_offices(row, department)
+        self._set_successors()
         if len(self.rows["offices"]) > MAX_OFFICES or len(self.rows["departments"]) > MAX_OFFICES:
             departments[-1].refuse("name", "too-many-departments")
         repeated = Counter(word(row["name"]) for row in halls)
@@ -146,6 +149,7 @@ class _Planner:
         self._set_aliases(department, row, aliases)
         if not row["region"] or cell_values.is_nothing(row["region"]):
             cell_values.update(department, row, "closed", self.names)
+            self.closable.append(("departments", code, row))
         index.add(department, typed)
         return department
 
@@ -182,6 +186,17 @@ class _Planner:
             if row["full_name"] or cell_values.shown(office, "name", self.names) != typed:
                 cell_values.update(office, row, "full_name", self.names, "name")
             self._update(office, row, "offices", "credit_code", "seal", "only_issues")
+            self.closable.append(("offices", office["code"], row))
+
+    def _set_successors(self) -> None:
+        """This follows all rows, because a later one may add the successor."""
+        for kind, code, row in self.closable:
+            entry = self.names.of[kind].entries[code]
+            before = entry.get("successor")
+            if entry.get("closed") or row["successor"]:
+                cell_values.update(entry, row, "successor", self.names)
+            if not entry.get("closed") and entry.get("successor") == before:
+                entry.pop("successor", None)
 
     def _add_hall(self, row: Row, *, is_only: bool) -> None:
         name, code = cell_values.plain_name(row["name"]), cell_values.code_in(row, "code")

@@ -5,12 +5,20 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
 from gateway.city_workbook import sandbox_tasks
 from gateway.city_workbook.import_plan import Message, Plan, cell_of, message
-from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, EntryError, InUse
+from onehall.contracts.city import (
+    ChangeResult,
+    CitySource,
+    Directory,
+    DirectoryChange,
+    EntryError,
+    InUse,
+    empty_directory,
+)
 from onehall.contracts.responses.staff_import import StaffDifference, StaffImportResult, StaffRow
 
 DIRECTORY_RULE: Final = "directory:"
@@ -41,6 +49,8 @@ class Review:
     in_use: InUse
     disables_missing: bool
     staff: list[StaffDifference]
+    preview: ChangeResult | None = None
+    directory: Directory = field(default_factory=empty_directory)
 
     @property
     def has_changes(self) -> bool:
@@ -59,12 +69,15 @@ class Refused(Exception):
 async def review(content: bytes, platform: Platform, *, disable_missing: bool = False) -> Review:
     source, in_use = await platform.get_city_source(), await platform.get_in_use()
     plan = await sandbox_tasks.plan_of(content, source, in_use)
-    if plan["differences"]:
+    checked = await platform.import_staff(plan["staff"], True, disable_missing) if plan["staff"] else None
+    if checked and checked.get("post_changes") and source["source"] == "database":
+        in_use = {**in_use, "post_changes": checked["post_changes"]}
+    result = None
+    if plan["differences"] or "post_changes" in in_use:
         result = await platform.change_directory({"put": plan["put"]}, source["revision"], in_use, True)
         _add_errors(plan, (_directory_error(plan, each) for each in result["errors"]))
     staff: list[StaffDifference] = []
-    if plan["staff"]:
-        checked = await platform.import_staff(plan["staff"], True, disable_missing)
+    if checked:
         staff = checked["differences"]
         _add_errors(plan, _staff_errors(plan, checked))
         plan["notices"] += [_about_staff(plan, each) for each in checked["notes"]]
@@ -72,7 +85,7 @@ async def review(content: bytes, platform: Platform, *, disable_missing: bool = 
             plan["notices"].append(message("missing-staff", count=checked["missing"]))
     elif disable_missing and not plan["errors"]:
         plan["errors"].append(message("nobody-listed"))
-    return Review(plan, source["revision"], in_use, disable_missing, staff)
+    return Review(plan, source["revision"], in_use, disable_missing, staff, result, source["directory"])
 
 
 async def save(reviewed: Review, platform: Platform) -> None:

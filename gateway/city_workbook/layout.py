@@ -119,6 +119,7 @@ DEPARTMENTS: Final = Layout(
         Column("only_issues", "仅出具结果", f"由其他部门代办、只以它的名义出证时选“{YES}”。", choices=(YES, NO)),
         _STATE,
         Column("code", "部门代码 部门编码", "可留空，由平台生成，之后不变。给部门改名时必须填。", width=22),
+        Column("successor", "承接部门 承接单位 并入部门", "停用时填写：由哪个部门接手它的事项和办件。", width=22),
     ),
 )
 HALLS: Final = Layout(

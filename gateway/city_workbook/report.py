@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from chassis.domain import directory_errors
 from gateway.city_workbook import layout
+from gateway.city_workbook.impact_report import describe_impact
 from gateway.city_workbook.import_plan import Difference, Message, Plan
 from gateway.city_workbook.importer import DIRECTORY_RULE, Review
 from gateway.i18n import Catalogue
@@ -76,6 +77,9 @@ def report_of(review: Review, translate: Catalogue, most: int | None = MAX_LISTE
     ways = Counter(each["invitation"] for each in review.staff if each["invitation"])
     invitations = [translate(f"workbook.invited-{way}", count=f"{count:,}") for way, count in ways.items()]
     errors, notices = _findings(plan, plan["errors"], translate), _findings(plan, plan["notices"], translate)
+    if review.preview:
+        impact = describe_impact(review.preview, translate, review.directory, plan["put"])
+        notices = [*(Finding(name, text) for name, text in impact), *notices]
     return Report(errors, notices, groups, invitations)
 
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 
 import re
 import secrets
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
+
+from onehall.contracts.successors import NO_SUCCESSORS, Successors
 
 CHANNELS = ("hall", "web", "app", "kiosk")
 OWN_CLIENTS = (*CHANNELS, "app-pages")
@@ -108,6 +110,7 @@ class Actor:
     - `represents`: the accounts of which this member of staff is a guardian or an agent, and the companies to which
       they belong or belonged within a year. It gives no right: their cases count as the actor's own.
     - `visitor`: the member who is at the counter while a clerk acts for their company.
+    - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
     """
 
     subject: str
@@ -128,6 +131,7 @@ class Actor:
     represents: tuple[str, ...] = ()
     visitor: str | None = None
     township: str | None = None
+    successors: Successors = field(default=NO_SUCCESSORS, repr=False)
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says
@@ -225,6 +229,10 @@ class Actor:
         """
         return replace(self, roles=(role,), channel="hall" if role == "clerk" else self.channel)
 
+    def works_for(self, department: str, region: str, item: str | None = None) -> bool:
+        """Whether the actor's department has the work that is stored under `department`, as its own or inherited."""
+        return self.department in self.successors.list_competent(department, region, item)
+
     def has_role(self, role: str) -> bool:
         return role in self.roles
 
@@ -234,7 +242,8 @@ class Actor:
         return scope in self.scopes or (scope == _READS_CASES and not _MORE_SCOPES.isdisjoint(self.scopes))
 
     def to_dict(self) -> dict[str, Any]:
-        return asdict(self) | {"mandate": self.mandate.to_dict() if self.mandate else None}
+        sent = {name: getattr(self, name) for name in self.__dataclass_fields__ if name != "successors"}
+        return sent | {"mandate": self.mandate.to_dict() if self.mandate else None}
 
     @classmethod
     def from_dict(cls, fields: dict[str, Any]) -> Actor:

@@ -63,17 +63,20 @@ class Region(Entry):
 
 
 class Department(Entry):
-    """`aliases` are other spellings, by which lists and workbooks may name the department."""
+    """`aliases` are other spellings, by which lists and workbooks may name the department. A closed one may have a
+    `successor`: the department that has taken over its work."""
 
     name: Text
     aliases: NotRequired[list[str]]
+    successor: NotRequired[str]
 
 
 class Office(Entry, ContactFields):
     """A department in a region. Its `code` is `office_code(department, region)`.
 
     Results bear its full `name`. `credit_code` is its unified social credit code, and `seal` the name of its seal at
-    the seal service. If it `only_issues` results, no case can be transferred to it.
+    the seal service. If it `only_issues` results, no case can be transferred to it. The `successor` of a closed office
+    is a department, and wins over that of its own department.
     """
 
     department: str
@@ -82,6 +85,7 @@ class Office(Entry, ContactFields):
     credit_code: NotRequired[str]
     seal: NotRequired[str]
     only_issues: NotRequired[bool]
+    successor: NotRequired[str]
 
 
 class Line(TypedDict):
@@ -136,17 +140,56 @@ class Directory(TypedDict):
 
 
 class DirectoryChange(TypedDict):
-    """Entries to add or to replace whole, and the codes of those to delete. All other entries stay."""
+    """Entries to add or to replace whole, and the codes of those to delete. All other entries stay. `move` has the
+    new departments of single services, by their codes."""
 
     put: Directory
     delete: NotRequired[dict[Kind, list[str]]]
+    move: NotRequired[dict[str, str]]
+
+
+class PostCount(TypedDict):
+    """How many accounts and clients that are not disabled have a department and a hall. `staff` includes `officers`."""
+
+    department: str | None
+    hall: str | None
+    staff: int
+    officers: int
+    clients: int
+
+
+class Usage(TypedDict):
+    """What depends on an entry that is closed, or on a service that moves. `services` and `cases` are the open ones.
+    `staff` and `clients` are those that stay after the change, and None if the caller has not counted them."""
+
+    kind: Kind | Literal["items"]
+    code: str
+    name: Text
+    successor_name: Text | None
+    services: int
+    cases: int
+    staff: int | None
+    clients: int | None
+    bookings: int
+
+
+class Unstaffed(TypedDict):
+    """The `items` of an office that are open or have open `cases`, and on which no officer can work."""
+
+    department: str
+    region: str
+    items: list[str]
+    cases: int
 
 
 class InUse(TypedDict):
-    """The departments and halls of staff and clients. `identity` knows them, and the caller hands them to `cases`."""
+    """The departments and halls of staff and clients. `identity` knows them, and the caller hands them to `cases`.
+    `post_changes` is what the same workbook adds to the `posts`, or takes from them."""
 
     departments: list[str]
     halls: list[str]
+    posts: NotRequired[list[PostCount]]
+    post_changes: NotRequired[list[PostCount]]
 
 
 class EntryDifference(TypedDict):
@@ -170,11 +213,13 @@ class EntryError(TypedDict):
 
 
 class ChangeResult(TypedDict):
-    """Nothing is saved if there are `errors`."""
+    """Nothing is saved if there are `errors`. `unstaffed` has the services that lose their last officer."""
 
     revision: int
     differences: list[EntryDifference]
     errors: list[EntryError]
+    usage: NotRequired[list[Usage]]
+    unstaffed: NotRequired[list[Unstaffed]]
 
 
 class Link(TypedDict):
@@ -220,7 +265,7 @@ class City(TypedDict):
     `source` is `file` while `ONEHALL_PLACES_FILE` is set. Departments and halls are only checked if the directory
     `is_declared`: in a file, or by somebody who has saved it. `undeclared_halls` have no entry, but were in use before
     that, and are still accepted. The directory has every department that items use, declared or not. `lists` has
-    the city's own shared lists by their codes.
+    the city's own shared lists by their codes, and `handovers` the rows of `successors.Successors`.
     """
 
     tag: str
@@ -228,6 +273,7 @@ class City(TypedDict):
     is_declared: bool
     undeclared_halls: NotRequired[list[str]]
     lists: NotRequired[dict[str, list[ListEntry]]]
+    handovers: NotRequired[list[list[str]]]
     directory: Directory
     site: Site
 

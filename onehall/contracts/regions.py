@@ -10,13 +10,14 @@ from onehall.contracts.actors import Actor
 _COUNTY: Final = 6
 
 
-def is_competent(actor: Actor, department: str | None, region: str) -> bool:
-    """Whether the actor may work for this `department` in this `region`.
+def is_competent(actor: Actor, department: str | None, region: str, item: str | None = None) -> bool:
+    """Whether the actor may work for this `department` in this `region`. Work that belongs to a service names its
+    `item`, because the service may have moved.
 
     Staff at a hall are competent in the hall's region. Clients, and officers without a hall, are competent everywhere.
     Work without a region belongs to the whole department. `chassis.domain.region_filter` has the same rule in SQL.
     """
-    if department is None or actor.department != department:
+    if department is None or not actor.works_for(department, region, item):
         return False
     return not region or actor.region is None or is_within(region, actor.region)
 

@@ -6,15 +6,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
+from chassis.db import feature_gates
 from chassis.domain import calendars
 from chassis.domain.calendar_days import CalendarDays
 from chassis.runtime.rpc import rpc
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.runtime.timer import timer
-from onehall.contracts.city import City
+from onehall.contracts.city import City, PostCount, Unstaffed
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from services.cases.catalogue.cache import POLL_SECONDS
-from services.cases.city import code_labels, commands, queries
+from services.cases.city import code_labels, commands, queries, workload
 from services.cases.city.announcement import ANNOUNCER
 from services.cases.city.edit_context import Editing
 from services.cases.core.base import CATALOGUE, CITY, CasesBase
@@ -69,6 +70,18 @@ class CityEntrypoints(CasesBase):
         loaded = CITY.refresh(self.database, self.settings)
         CATALOGUE.refresh(self.database, loaded.referrals, loaded.catalogue_revision)
         ANNOUNCER.announce(self.database, self.city, min(loaded.catalogue_revision, self.catalogue.revision))
+
+    @rpc
+    def get_unstaffed(self, posts: list[PostCount]) -> list[Unstaffed]:
+        """Return the offices that have work and none of these posts. This is for the client that notifies staff."""
+        if not self.actor.has_scope("contacts") or self.actor.subject != self.actor.client:
+            raise NotPermitted("get_unstaffed")
+        with self.transaction() as tx:
+            # Version skew with 0.5: its `notify` has no text for this notice.
+            if not feature_gates.is_finished(tx.session, "0.6.0"):
+                return []
+            work = workload.load(tx.session, tx.catalogue.all())
+        return workload.list_unstaffed(work, tx.places, posts, tx.catalogue.systems)
 
     @rpc
     def list_halls_for(self, region: str) -> list[str]:

@@ -9,6 +9,7 @@ from chassis.db.database import Database
 from chassis.domain.city_replica import COPY, POLL_SECONDS
 from chassis.util.poll_intervals import scaled
 from onehall.contracts.city import Site, Text
+from onehall.contracts.successors import NO_SUCCESSORS, Successors
 
 log = logging.getLogger(__name__)
 
@@ -21,6 +22,17 @@ def current_site() -> Site:
 def department_name(code: str | None) -> Text:
     """Return the name of a department in all languages. It is empty if the directory has none."""
     return COPY.places.departments.get(code or "", {}) if COPY.places else {}
+
+
+def current_successors() -> Successors:
+    return COPY.places.successors if COPY.places else NO_SUCCESSORS
+
+
+def list_inherited(department: str, region: str | None = None) -> list[str]:
+    """Return a department, and those whose work in a region it has taken over. Bulletins have no region."""
+    successors = current_successors()
+    codes = successors.with_predecessors([department])
+    return [code for code in codes if department in successors.list_competent(code, region)]
 
 
 def hall_name(code: str | None) -> Text:

@@ -14,6 +14,7 @@ from typing import Any
 import httpx2
 
 from chassis.net.ca_bundle import authorities_for
+from onehall.contracts.city import Unstaffed
 from services.notify.domain import CHANNELS, Channel
 from services.notify.gateway_api_client import Api, ApiSettings, ApiUnavailable
 from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale
@@ -149,6 +150,13 @@ class Directory:
             return [str(subject) for subject in response.raise_for_status().json()]
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             raise DirectoryUnavailable(f"staff: {error!r}") from error
+
+    def list_unstaffed(self) -> list[Unstaffed]:
+        """Return the offices that have work and no officer. Raise `DirectoryUnavailable`."""
+        try:
+            return list(self._api.post("/api/v1/contacts/unstaffed", {}).raise_for_status().json())
+        except (httpx2.HTTPError, ValueError, TypeError) as error:
+            raise DirectoryUnavailable(f"unstaffed offices: {error!r}") from error
 
     def mark_unreachable(self, accounts: Mapping[str, datetime]) -> None:
         """Report to the service `identity` which accounts have an email address that does not exist, each with the time

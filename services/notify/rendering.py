@@ -17,12 +17,12 @@ from chassis.util import yaml_files
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES, OF_TICKETS
+from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES, OF_TICKETS, UNSTAFFED
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
 
-_OPERATORS = ("escalated-further", "escalated-unattended")
+_OPERATORS = ("escalated-further", "escalated-unattended", "unstaffed-further")
 
 CODE, NOTICE, RECOVERY, TAKEN, REQUEST = "code", "notice", "recovery", "taken", "request"
 """The subjects of messages that are about no event: a one-time code, a security notice, setting a new password, an
@@ -173,6 +173,8 @@ class Topic:
     def _page(self) -> str:
         if self.event.startswith("company."):
             return "account/companies"
+        if self.event == UNSTAFFED:
+            return f"items/{self.item}"
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
         if self.event.startswith("work.item-"):

@@ -3,6 +3,7 @@ messages were sent."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
@@ -34,7 +35,9 @@ from services.notify.contact_and_case_client import directory_of
 from services.notify.custom_templates.service import TextEntrypoints
 from services.notify.escalations import commands as escalations
 from services.notify.escalations import digests as escalation_digests
+from services.notify.escalations import unstaffed_offices
 from services.notify.escalations.digests import Mornings
+from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.letters import queries as letters
 from services.notify.letters.service import LetterEntrypoints
 from services.notify.preferences import commands as preference_commands
@@ -93,6 +96,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def tell_of_escalations(self) -> None:
         """Notify staff of the escalations that are due."""
         escalations.notify_due(self.database, directory_of(self.settings).staff_of, self._mornings)
+
+    @timer(interval=unstaffed_offices.POLL_SECONDS)
+    def report_unstaffed_offices(self) -> None:
+        # while the API is down, the metric keeps its value, and other alerts report the outage
+        with suppress(ApiUnavailable):
+            offices = directory_of(self.settings).list_unstaffed()
+            with self.database.transaction() as session:
+                unstaffed_offices.report(session, offices, clock.now())
 
     @on_due(topics.WORK_DIGEST)
     def on_work_digest_due(self, session: Session, due: Due) -> None:

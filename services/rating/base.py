@@ -13,6 +13,7 @@ from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
+from chassis.messaging import outbox
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
@@ -45,6 +46,7 @@ class RatingBase(RegionalService):
 
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
         calendars = published(self.settings.calendar_file)
+        outbox.route_to_successors(session, self.places.successors)
         return Transaction(session, actor, clock.now(), calendars, self.settings, self.places)
 
 

@@ -96,7 +96,7 @@ def may_see(actor: Actor, department: str, region: str, case: Target) -> bool:
     """Return whether the actor may see the rating of a case. This is so for its author, every clerk, and the competent
     officers and API clients. Staff with a conflict of interest see none."""
     if actor.subject == actor.client:
-        return is_competent(actor, department, region) and actor.has_scope("cases")
+        return is_competent(actor, department, region, case.item) and actor.has_scope("cases")
     related = relation(actor, case)
     # opinions are personal, so nobody who acts for the author may read them; that includes the clerk at a counter,
     # because people would otherwise have to think of their next visit before they rate
@@ -106,7 +106,7 @@ def may_see(actor: Actor, department: str, region: str, case: Target) -> bool:
         return related is Relation.APPLICANT
     if actor.has_role("clerk"):
         return True
-    return actor.has_role("officer") and is_competent(actor, department, region)
+    return actor.has_role("officer") and is_competent(actor, department, region, case.item)
 
 
 def is_name(text: object) -> bool:

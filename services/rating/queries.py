@@ -28,7 +28,7 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
     if rating is None or not _may_see(tx, rating):
         raise NotFound("rating", number)
-    access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region)
+    access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region, rating.item)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
     more = {
         "pictures": list_of_opinions(tx.session, [number]).get(number),
@@ -91,5 +91,5 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
         return may_read_rating(tx.session, tx.actor, owner_id)
     if not _may_see(tx, case):
         return False
-    access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region)
+    access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region, case.item)
     return True

@@ -5,9 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tests.journeys.channels import WEB
-from tests.journeys.city import PASSWORD
+from tests.journeys.city import DEPARTMENT, PASSWORD, REGION
 from tests.journeys.model import Agent, Company, Journey, Person
 from tests.journeys.value import Value
+from tests.support.factories.city_workbooks import workbook
+from tests.support.servers.processes import wait_until
 
 if TYPE_CHECKING:
     from tests.journeys.dimensions import Combination
@@ -15,6 +17,9 @@ if TYPE_CHECKING:
 
 class Change(Value):
     needs_own_item = False
+
+    def prepare(self, journey: Journey) -> None:
+        """Set up what has to exist before the filing."""
 
     def happen(self, journey: Journey) -> None:
         """Make the change on the platform, and in the model."""
@@ -143,4 +148,44 @@ class OfficerJoins(Change):
         return None if applicant.can_sign_in else "inviting somebody needs a sign-in"
 
 
-CHANGES = (Nothing(), Leaves(), Renamed(), Deregistered(), Merged(), Closed(), Republished(), OfficerJoins())
+class DepartmentMerged(Change):
+    """The case begins in a department of its own. That is closed, and an officer of its successor goes on."""
+
+    name = "reorganised"
+    needs_own_item = True
+
+    def prepare(self, journey: Journey) -> None:
+        city = journey.city
+        code = journey.item.code
+        file = city.folder / f"{code}.xlsx"
+        file.write_bytes(workbook(部门=[["部门名称", "所在区划", "部门代码"], [f"{code}局", REGION, code]]))
+        city.run("city", "import", str(file), "--yes")
+        journey.officer = Person.new(role="officer")
+        city.register(journey.officer, department=code)
+        city.run("city", "move", code, *journey.item.parts, "--to", code, "--yes")
+        wait_until("the service has moved", lambda: city.staff_api.read(f"/items/{code}")["department"] == code)
+
+    def happen(self, journey: Journey) -> None:
+        city = journey.city
+        code = journey.item.code
+        successor = city.own_api(city.usual_officer)
+        before = successor.get(f"/cases/{journey.number}")
+        journey.record("access.successor", not before.is_success, "the case was open to them before the merger")
+        city.run("city", "merge", code, "--into", DEPARTMENT, "--yes")
+        wait_until("the service has followed", lambda: successor.read(f"/items/{code}")["department"] == DEPARTMENT)
+        listed = [case["number"] for case in successor.read(f"/cases?q={journey.number}")["items"]]
+        journey.record("access.successor", listed == [journey.number], listed)
+        journey.officer = None
+
+
+CHANGES = (
+    Nothing(),
+    Leaves(),
+    Renamed(),
+    Deregistered(),
+    Merged(),
+    Closed(),
+    Republished(),
+    OfficerJoins(),
+    DepartmentMerged(),
+)

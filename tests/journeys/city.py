@@ -102,7 +102,9 @@ class City:
         self.environment = platform.environment
         self.site = Site(self.environment["ONEHALL_BASE_URL"])
         self.ledger = Ledger(platform, {})
-        self.officer = Person.new(username="chen.jing", role="officer")
+        self.usual_officer = Person.new(username="chen.jing", role="officer")
+        self.officer = self.usual_officer
+        self._desks: set[Person] = set()
         self.clerk = Person.new(username="lin.tao", role="clerk")
         self.stranger = Person.new(username="lu.ren")
         self.items: dict[object, Any] = {}
@@ -123,7 +125,7 @@ class City:
 
     # People and companies
 
-    def register(self, person: Person) -> None:
+    def register(self, person: Person, department: str = DEPARTMENT) -> None:
         """Open an account with which the person signs in. Its phone number and email address are confirmed."""
 
         def confirm(tx: Transaction, subject: str) -> None:
@@ -135,7 +137,7 @@ class City:
 
         workplace: dict[str, Any] = {}
         if person.role:
-            workplace = {"roles": (person.role,), "department": DEPARTMENT, "hall": HALL}
+            workplace = {"roles": (person.role,), "department": department, "hall": HALL}
         account = Account("", person.username, person.name, **workplace)
         stated = Particulars(id_number=person.id_number)
         call = self.call(datetime.now(UTC))
@@ -206,10 +208,12 @@ class City:
     def staff_api(self) -> Api:
         return self.own_api(self.officer)
 
-    @cached_property
+    @property
     def desk(self) -> Browser:
         browser = self.browser(self.officer)
-        browser.open("/login/start?next=/department/letters")
+        if self.officer not in self._desks:
+            browser.open("/login/start?next=/department/letters")
+            self._desks.add(self.officer)
         return browser
 
     @cached_property

@@ -103,6 +103,8 @@ class Journey:
     item: Item = field(init=False)
     filer: Agent = field(init=False)
 
+    officer: Person | None = None
+    """Who works on the case, if that is not the city's usual officer."""
     entitled: list[Agent] = field(default_factory=list)
     """Who may act in the case now. The first one responds."""
     leaver: Agent | None = None

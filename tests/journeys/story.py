@@ -47,11 +47,13 @@ def _under_way(journeys: Sequence[Journey]) -> list[Journey]:
 def _watching(journey: Journey) -> Iterator[None]:
     """Blame this journey for what goes wrong in the block, so that the others go on."""
     journey.city.reset_rate_limits()
+    journey.city.officer = journey.officer or journey.city.usual_officer
     try:
         yield
     except Exception:
         journey.record("error", False, traceback.format_exc())
         journey.is_stuck = True
+    journey.city.officer = journey.city.usual_officer
     unclean = journey.city.site.unclean
     journey.record("clean.responses", not unclean, list(unclean))
     unclean.clear()
@@ -96,6 +98,7 @@ def arrive(journey: Journey) -> None:
         if service not in city.items:
             city.items[service] = service.publish(city)
         journey.item = city.items[service]
+    combination.change.prepare(journey)
     journey.entitled = combination.applicant.arrive(journey)
     journey.filer = journey.entitled[0]
 

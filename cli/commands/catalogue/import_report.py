@@ -97,7 +97,7 @@ class ImportPrinter:
         if any(not departments.find(code) for code, _ in named):
             self._echo(
                 "Add a new department to the directory with this code. If it is there under another"
-                " name, add this spelling to it and import again."
+                " name, merge the two after the import with `onehall city merge CODE --into DEPARTMENT`."
             )
 
     def print_outcome(self, read: ReadList, plan: publishing.Plan, before: Mapping[str, Description]) -> None:

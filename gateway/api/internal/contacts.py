@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import ContactsActor, Services
@@ -20,6 +21,7 @@ from gateway.api.internal.contact_schemas import (
     UnreachableMails,
 )
 from gateway.api.router_factory import make_router
+from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
 
@@ -100,6 +102,26 @@ async def take_reply(services: Services, _: ContactsActor, said: PhoneReply) -> 
     invited last."""
     await rate(services, Reply("sms", said.provider, said.phone, said.text, said.at))
     return Response(status_code=204)
+
+
+class UnstaffedOffice(BaseModel):
+    """An office that has work and no officer."""
+
+    department: str = Field(description="the code of the department")
+    region: str = Field(description="the code of the region")
+    items: list[str] = Field(description="the codes of the services that are open or have open cases")
+    cases: int = Field(description="the number of their open cases")
+
+
+@router.post("/contacts/unstaffed", response_model=list[UnstaffedOffice])
+async def list_unstaffed_offices(services: Services, actor: ContactsActor) -> Response:
+    """Get the offices on whose services no officer can work, in order to notify supervisors and operators."""
+    try:
+        posts = await services.by(actor).call(identity.get_post_counts)
+        return JSONResponse(await services.by(actor).call(cases.get_unstaffed, posts))
+    except UnknownMethod:
+        # Version skew with 0.5: its services lack these methods, and nobody is notified before the upgrade is finished.
+        return JSONResponse([])
 
 
 @router.post("/contacts/staff", response_model=list[str])

@@ -18,6 +18,8 @@ from gateway.pages.cases import refusal_confirmation
 from gateway.web.page import Page, text_in
 
 APPLICANT_FIELD: Final = "_applicant"
+GIVEN_AWAY: Final = {"transfer": "case.transferred", "hand_back": "case.handed-back"}
+"""The actions after which the officer may no longer be able to open the case, with their events."""
 _MAX_AGE_SECONDS: Final = 60
 _MAX_LABEL_LENGTH: Final = 100
 _NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
@@ -29,6 +31,10 @@ class Decision(NamedTuple):
     applicant: str
     """Empty if it is not known."""
 
+    @property
+    def is_given_away(self) -> bool:
+        return self.event in GIVEN_AWAY.values()
+
 
 def remember_applicant(page: Page, response: Response, number: str, posted: FormData) -> None:
     if label := text_in(posted, APPLICANT_FIELD)[:_MAX_LABEL_LENGTH]:
@@ -38,7 +44,7 @@ def remember_applicant(page: Page, response: Response, number: str, posted: Form
 def find_decision(page: Page) -> Decision | None:
     """Return the decision from which `worklist.redirect_to_next_case` has led here."""
     query = page.request.query_params
-    event = refusal_confirmation.EVENTS.get(query.get("did", ""))
+    event = (refusal_confirmation.EVENTS | GIVEN_AWAY).get(query.get("did", ""))
     number = query.get("before", "")
     if not event or not _NUMBER.fullmatch(number):
         return None

@@ -16,6 +16,7 @@ from gateway.pages.cases import (
     approval_fields,
     approval_warnings,
     certificate_conflict,
+    just_decided,
     refusal_confirmation,
     result_file,
     second_officer_panel,
@@ -228,6 +229,8 @@ async def _redirect_after_action(page: Page, number: str, action: str, posted: F
     is_officer = page.actor.has_role("officer")
     if NEXT in posted and is_officer and page.channel is WEB_CHANNEL:
         return await worklist.redirect_to_next_case(page, number, action, posted)
+    if action in just_decided.GIVEN_AWAY:
+        return RedirectResponse(worklist.url_of(worklist.list_in(posted) | {"did": action, "before": number}), 303)
     query = worklist.list_in(posted) | ({"acted": "1"} if is_officer else {})
     return RedirectResponse(f"{page.channel.base}/cases/{number}{'?' if query else ''}{urlencode(query)}", 303)
 

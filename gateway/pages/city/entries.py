@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import directory_errors
 from gateway import city
+from gateway.city_workbook.impact_report import describe_impact
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
 from gateway.rpc_methods import cases, identity
@@ -60,7 +61,12 @@ class Editor:
         )
 
     def render_form(
-        self, entry: Entry, form: MergeResult | None = None, faults: dict[str, str] | None = None, understood: str = ""
+        self,
+        entry: Entry,
+        form: MergeResult | None = None,
+        faults: dict[str, str] | None = None,
+        understood: str = "",
+        chosen: dict[str, str] | None = None,
     ) -> Response:
         saved = texts_of(self.kind, entry, self.page.translate.language)
         return self.render(
@@ -76,6 +82,7 @@ class Editor:
             faults=faults or {},
             checksums=checksums_of(saved),
             understood=understood,
+            chosen=chosen or {},
         )
 
     async def change(
@@ -93,6 +100,36 @@ class Editor:
         revision = revision or self.directory.revision
         result = await self.page.call_as_oneself(cases.change_directory, change, revision, in_use, dry_run)
         return {error["field"]: self._message_of(error) for error in result["errors"]}
+
+    async def change_after_preview(
+        self, entry: Entry, action: str, change: DirectoryChange, posted: FormData
+    ) -> Response:
+        """Close an entry or move a service to it. If something depends on that, show it first, and ask."""
+        page = self.page
+        in_use = await page.call_as_oneself(identity.get_in_use)
+        arguments = (change, self.directory.revision, in_use)
+        result = await page.call_as_oneself(cases.change_directory, *arguments, not is_confirmed(posted))
+        impact = describe_impact(result, page.translate, self.directory.source)
+        if not (result["errors"] or impact or is_confirmed(posted)):
+            result = await page.call_as_oneself(cases.change_directory, *arguments, False)
+        chosen = {name: text_in(posted, name) for name in ("successor", "item") if name in posted}
+        if result["errors"]:
+            field = "item" if action == "move" else ""
+            faults = {field or error["field"]: self._message_of(error) for error in result["errors"]}
+            return self.render_form(entry, faults=faults, chosen=chosen)
+        if is_confirmed(posted) or not impact:
+            return await self.done("saved" if action == "move" else "closed", entry["code"])
+        name = self.directory.name_of(self.kind, entry["code"])
+        question = Confirmation(
+            title=page.translate("entries.ask-move" if action == "move" else "entries.ask-closing", name=name),
+            ends=[f"{about} — {text}" for about, text in impact],
+            button=page.translate(f"entries.{action}"),
+            keep=page.translate("entries.keep"),
+            action_url=f"{self.url_of(entry['code'])}/{action}",
+            page=self.url_of(entry["code"]),
+            fields=list(chosen.items()),
+        )
+        return render_confirmation(page, question)
 
     def _message_of(self, error: EntryError) -> str:
         values = {
@@ -176,15 +213,30 @@ async def change_entry(page: ThisPage, kind: str, code: str, change: str) -> Res
     if change == "delete" and code not in editor.entries:
         return await editor.done("deleted", code)
     entry = editor.find(code)
-    if not entry or change not in ("close", "reopen", "delete"):
+    if not entry or change not in ("close", "reopen", "delete", "move") or (change == "move" and kind != "departments"):
         raise NotFound("page", change)
     if change == "delete":
         return await _delete(editor, entry, is_confirmed(posted))
     if page.is_unseen:
         return editor.render_form(entry)
-    if faults := await editor.change(entry | {"closed": change == "close"}):
+    if change != "reopen":
+        return await editor.change_after_preview(
+            entry, change, _read_change(editor.kind, entry, change, posted), posted
+        )
+    if faults := await editor.change(entry | {"closed": False}):
         return editor.render_form(entry, faults=faults)
-    return await editor.done("closed" if change == "close" else "reopened", code)
+    return await editor.done("reopened", code)
+
+
+def _read_change(kind: Kind, entry: Entry, action: str, posted: FormData) -> DirectoryChange:
+    if action == "move":
+        return DirectoryChange(put=empty_directory(), move={text_in(posted, "item"): entry["code"]})
+    closed = entry | {"closed": True}
+    if successor := text_in(posted, "successor"):
+        closed["successor"] = successor
+    elif "successor" in posted:
+        closed.pop("successor", None)
+    return DirectoryChange(put=cast("Directory", {**empty_directory(), kind: [closed]}), delete={})
 
 
 async def _delete(editor: Editor, entry: Entry, is_sure: bool) -> Response:

@@ -25,6 +25,7 @@ class EditedDirectory:
     def __init__(self, source: CitySource, translate: Catalogue) -> None:
         self.revision = source["revision"]
         self.is_read_only = source["source"] == "file"
+        self.source = source["directory"]
         self._translate = translate
         self.entries: dict[Kind, dict[str, Entry]] = {
             kind: {each["code"]: dict(each) for each in source["directory"][kind]} for kind in KINDS
@@ -46,6 +47,7 @@ class EditedDirectory:
         details = (
             self.name_of("regions", shown["region"]) if "region" in shown and "name" in shown else "",
             *shown.get("aliases", ()),
+            self.describe_successor(shown),
             pick(shown.get("office")),
             pick(shown.get("address")),
             shown.get("phone", ""),
@@ -53,6 +55,17 @@ class EditedDirectory:
             shown["code"] if kind in ("regions", "departments") else "",
         )
         return list(filter(None, details))
+
+    def describe_successor(self, entry: Entry) -> str:
+        if "successor" not in entry:
+            return ""
+        return self._translate("entries.succeeded-by", name=self.name_of("departments", entry["successor"]))
+
+    def list_successors(self, entry: Entry) -> list[tuple[str, str]]:
+        """Return the departments that can take over from a department or an office."""
+        chosen = [entry["successor"]] if "successor" in entry else []
+        choices = self.choices_of("departments", Field("successor", "one", "departments"), chosen)
+        return [choice for choice in choices if choice[0] != entry.get("department", entry["code"])]
 
     def hours_of(self, entry: Entry) -> str:
         opening = entry.get("opening")

@@ -3,6 +3,8 @@ it with the accounts."""
 
 from typing import Final, Literal, NotRequired, TypedDict
 
+from onehall.contracts.city import PostCount
+
 MAX_ROWS: Final = 20_000
 SHEET_ROLES: Final = ("clerk", "officer", "supervisor", "editor")
 """Operators and auditors never come from a sheet."""
@@ -95,6 +97,8 @@ class StaffImportResult(TypedDict):
     unchanged: int
     missing: int
     remaining: int
+    # Version skew with 0.5: its `identity` does not count them.
+    post_changes: NotRequired[list[PostCount]]
 
 
 class ListedStaff(TypedDict):

@@ -200,7 +200,7 @@ def _state_view(each: Progress, catalogue: Catalogue) -> dict[str, Any]:
         "state": each.state,
         "because": [{"item": item, "item_name": catalogue.name_of(item)} for item in each.because],
         "number": case.number if case else None,
-        "department": case.handled_by if case else None,
+        "department": case.handed_over(catalogue.handovers.successors).handled_by if case else None,
     }
 
 
@@ -212,7 +212,7 @@ def _part_view(tx: Transaction, each: Progress, item: ServiceItem) -> dict[str, 
         "item": item.code,
         "item_name": item.name,
         "item_version": item.version,
-        "department": case.handled_by if case else item.department,
+        "department": case.handed_over(tx.places.successors).handled_by if case else item.department,
         "department_name": tx.catalogue.authority_name(item) if not case or not case.handler else None,
         "awaits_applicant": case is not None and case.awaits_applicant,
         "tasks": list_tasks(case) if case else [],

@@ -13,7 +13,7 @@ from chassis.domain import shared_option_lists
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from onehall.contracts.errors import NotFound
-from services.cases.catalogue import option_list_store, publishing, store, yaml_loader
+from services.cases.catalogue import handovers, option_list_store, publishing, store, yaml_loader
 from services.cases.catalogue.blank_forms import load_blank_forms
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -98,14 +98,18 @@ def load(
     # read the revision first: if the catalogue changes during this function, it is loaded once more, not missed
     revision = store.get_revision(session)
     published = store.list_published(session)
+    handed_over = handovers.load(session)
+    if before and before.handovers != handed_over:
+        before = None
     cached = {(item.code, item.version): item for item in before.all()} if before else {}
     missing = [each for each in published if each not in cached]
     batches = (missing[begin : begin + _BATCH_SIZE] for begin in range(0, len(missing), _BATCH_SIZE))
     contents = sliced(content for batch in batches for content in store.load_versions(session, batch))
-    items = [ServiceItem(pool.intern(content) if pool else content) for content in contents]
+    items = [handed_over.apply(pool.intern(content) if pool else content) for content in contents]
     shown = [*(cached[each] for each in published if each in cached), *items]
     seniority = store.list_oldest_first(session, _rival_issuers(shown))
     catalogue = Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)), seniority)
+    catalogue.handovers = handed_over
     catalogue.blank_forms = load_blank_forms(session)
     catalogue.lists = option_list_store.load(session)
     shared_option_lists.use(catalogue.lists)
@@ -134,19 +138,20 @@ class Versions:
     """Finds service items in the version under which a case was filed, and caches these versions in memory."""
 
     def __init__(self) -> None:
-        self._cache: OrderedDict[tuple[str, int], ServiceItem] = OrderedDict()
+        self._cache: OrderedDict[tuple[str, int, handovers.Handovers], ServiceItem] = OrderedDict()
 
     def get(self, session: Session, catalogue: Catalogue, code: str, version: int) -> ServiceItem:
         if code in catalogue and catalogue.get(code).version == version:
             return catalogue.get(code)
-        if (code, version) not in self._cache:
+        key = code, version, catalogue.handovers
+        if key not in self._cache:
             content: dict[str, Any] | None = store.load_version(session, code, version)
             if content is None:
                 raise NotFound("item", code)
-            self._cache[code, version] = ServiceItem(content)
+            self._cache[key] = catalogue.handovers.apply(content)
             while len(self._cache) > _MAX_CACHED_VERSIONS:
                 self._cache.popitem(last=False)
-        return self._cache[code, version]
+        return self._cache[key]
 
     def find_open(self, session: Session, catalogue: Catalogue, code: str, version: int) -> ServiceItem | None:
         """Return the item in this version if a draft can still be filed: its rules and the meaning of its questions are

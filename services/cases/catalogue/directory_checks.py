@@ -87,7 +87,7 @@ def warnings_of(descriptions: Iterable[Mapping[str, Any]], directory: Directory)
 def _warnings(item: str, json_path: str, code: str, entries: Spellings[Any]) -> Iterator[ItemError]:
     found = entries.find(code)
     if found is not None and found["code"] == code:
-        if found.get("closed"):
+        if found.get("closed") and "successor" not in found:
             yield error_messages.item_error(item, json_path, "directory-closed", entry=code)
     elif near := found or entries.nearest(code):
         yield error_messages.item_error(

@@ -18,6 +18,7 @@ from onehall.contracts.city import ListEntry
 from onehall.contracts.errors import ItemNotOnline, NotFound
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
+from services.cases.catalogue.handovers import Handovers
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT
 from services.cases.catalogue.popularity_estimate import need_of, rarity_of
 from services.cases.catalogue.search.index import Index
@@ -155,6 +156,7 @@ class Catalogue:
         self.lists: dict[str, list[ListEntry]] = {}
         self._seniority = {code: -rank for rank, code in enumerate(seniority)}
         self.declared_names: Mapping[str, dict[str, str]] = {}
+        self.handovers = Handovers()
         self.revision = revision
         self._index: Ranking | None = None
         self._indexing = threading.Lock()

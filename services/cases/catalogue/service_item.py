@@ -42,9 +42,11 @@ _LISTED = (
 
 @dataclass(frozen=True, eq=False)
 class ServiceItem:
-    """One version of a service item. `description` is its full content, as the API returns it."""
+    """One version of a service item. `description` is its full content, as the API returns it. `stored` is what was
+    published, if a successor has replaced one of its departments since (`catalogue.handovers`)."""
 
     description: dict[str, Any]
+    stored: dict[str, Any] | None = None
 
     @property
     def code(self) -> str:

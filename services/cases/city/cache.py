@@ -13,6 +13,8 @@ from chassis.db.database import Database, Session
 from chassis.domain import service_referrals, shared_option_lists
 from chassis.util import clock
 from onehall.contracts.city import City
+from onehall.contracts.successors import Successors
+from services.cases.catalogue import handovers
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory, store, translations
@@ -46,7 +48,7 @@ class LiveCity:
 
     def within(self, session: Session, settings: CasesSettings) -> Loaded:
         """Like `current`, for a caller that holds a connection: waiting for a second one could exhaust the pool."""
-        return self._loaded or _loaded(0, store.load_newest(session), settings)
+        return self._loaded or _loaded(0, store.load_newest(session), handovers.load(session).successors, settings)
 
     def refresh(self, database: Database, settings: CasesSettings) -> Loaded:
         """Load the city again if it has changed. Until that is done, other calls read the old one."""
@@ -60,10 +62,11 @@ class LiveCity:
                 version = store.load_newest(session)
                 if version.revision == 0 and settings.is_demo and settings.places_file is None:
                     version = _add_demo(session)
-            if before is not None and before.version == version:
+                successors = handovers.load(session).successors
+            if before is not None and before.version == version and before.places.successors == successors:
                 self._loaded = replace(before, catalogue_revision=revision)
             else:
-                self._loaded = _loaded(revision, version, settings)
+                self._loaded = _loaded(revision, version, successors, settings)
             return self._loaded
 
     def city(self, database: Database, settings: CasesSettings, catalogue: Catalogue) -> City:
@@ -81,10 +84,12 @@ def _add_demo(session: Session) -> store.Version:
     return store.load_newest(session)
 
 
-def _loaded(revision: int, version: store.Version, settings: CasesSettings) -> Loaded:
+def _loaded(revision: int, version: store.Version, successors: Successors, settings: CasesSettings) -> Loaded:
     shown = directory.for_readers(directory.entered(version, settings.places_file))
     shared_option_lists.use_regions(shown["regions"])
-    return Loaded(clock.now().date(), revision, version, Places.of(shown), service_referrals.of(shown["referrals"]))
+    return Loaded(
+        clock.now().date(), revision, version, Places.of(shown, successors), service_referrals.of(shown["referrals"])
+    )
 
 
 def _city(version: store.Version, catalogue: Catalogue, settings: CasesSettings) -> City:
@@ -100,5 +105,7 @@ def _city(version: store.Version, catalogue: Catalogue, settings: CasesSettings)
     )
     if catalogue.lists:
         city["lists"] = catalogue.lists
+    if successors := catalogue.handovers.successors:
+        city["handovers"] = [list(handover) for handover in successors.handovers]
     city["tag"] = hashlib.sha256(json.dumps(city, sort_keys=True).encode()).hexdigest()[:32]
     return city

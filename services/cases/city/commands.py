@@ -22,8 +22,19 @@ from onehall.contracts.city import (
 )
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, TextChanged
 from onehall.contracts.identity_verification import REQUIREMENTS
+from onehall.contracts.successors import Successors
+from services.cases.catalogue import handovers
 from services.cases.catalogue import store as catalogue_store
-from services.cases.city import directory_diff, directory_validation, entry_usage, site_settings_validation, store
+from services.cases.city import (
+    directory_diff,
+    directory_validation,
+    entry_usage,
+    site_settings_validation,
+    store,
+    succession,
+    translations,
+)
+from services.cases.city.change_impact import Impact
 from services.cases.city.edit_context import Editing
 
 MAX_PICTURE_MB: Final = 5
@@ -34,7 +45,7 @@ _MAX_LOGGED_CODES: Final = 10
 def change_directory(
     editing: Editing, change: DirectoryChange, revision: int, in_use: InUse, dry_run: bool = False
 ) -> ChangeResult:
-    """Add, replace and delete entries: all of them, or none if there are errors.
+    """Add, replace and delete entries, and move services: all of them, or none if there are errors.
 
     Raise `TextChanged` if somebody else has changed one of these entries since `revision`.
     """
@@ -62,10 +73,17 @@ def change_directory(
     errors = errors or entry_usage.errors_of_bookings(editing, before, after)
     errors += entry_usage.errors_of_deletions(editing, after, differences, in_use)
     errors = list({(each["kind"], each["code"], each["field"], str(each["values"])): each for each in errors}.values())
-    if errors or dry_run or not differences:
+    moves = change.get("move", {})
+    errors = errors or list(succession.check_moves(editing.catalogue, after, moves))
+    if errors:
         return {"revision": version.revision, "differences": differences, "errors": errors}
-    saved = save_directory(editing, version, after, differences, in_use)
-    return {"revision": saved, "differences": differences, "errors": []}
+    impact = Impact(editing, before, after, differences, moves, in_use)
+    result = impact.preview(version.revision)
+    if not (result["errors"] or dry_run) and (differences or impact.hands_over):
+        for item, department in moves.items():
+            change_log.record(session, "item", item, f"moved to {department}", editing.author)
+        result["revision"] = save_directory(editing, version, after, differences, in_use, impact.successors)
+    return result
 
 
 def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> list[EntryError]:
@@ -89,9 +107,19 @@ def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> l
 
 
 def save_directory(
-    editing: Editing, before: store.Version, directory: Directory, differences: Sequence[EntryDifference], in_use: InUse
+    editing: Editing,
+    before: store.Version,
+    directory: Directory,
+    differences: Sequence[EntryDifference],
+    in_use: InUse,
+    successors: Successors,
 ) -> int:
     """Save a directory that was checked under the catalogue's lock, and return its revision."""
+    named = {handover.successor for handover in successors.handovers}
+    departments = translations.completed([entry for entry in directory["departments"] if entry["code"] in named])
+    handovers.save(
+        editing.session, handovers.Handovers(successors, {entry["code"]: entry["name"] for entry in departments})
+    )
     halls = before.undeclared_halls if before.is_declared else in_use["halls"]
     undeclared = sorted(set(halls) - {each["code"] for each in directory["halls"]})
     revision = _add(editing, replace(before, directory=directory, is_declared=True, undeclared_halls=undeclared))

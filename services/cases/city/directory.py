@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain import department_codes, places_file
-from onehall.contracts.city import Department, Directory, OpeningHours, Region, Text
+from onehall.contracts.city import Department, Directory, Hall, Line, OpeningHours, Region, Text
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.city import translations
+from services.cases.city import succession, translations
 from services.cases.city.cross_region.city_directory import listed_name
 from services.cases.city.store import Version
 
@@ -114,4 +114,17 @@ def for_readers(directory: Directory) -> Directory:
     for hall in shown["halls"]:
         if hall["region"] in regions:
             hall["closed"] = True
+    _seat_successors(shown)
     return shown
+
+
+def _seat_successors(directory: Directory) -> None:
+    """Let the halls and lines of a closed office serve its successor, so that its services can still be booked."""
+    successors = succession.derive(directory, ())
+    for hall in directory["halls"] if successors else ():
+        hosts: list[Hall | Line] = [hall, *hall.get("lines", ())]
+        for host in hosts:
+            if codes := host.get("departments"):
+                host["departments"] = list(
+                    dict.fromkeys([*codes, *(successors.current(code, hall["region"]) for code in codes)])
+                )

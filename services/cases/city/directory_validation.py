@@ -25,7 +25,7 @@ _CODE: Final = field_validation.matching("[a-z0-9][a-z0-9-]{1,62}[a-z0-9]", "cod
 _REFERENCE: Final[Cleaner] = lambda value: field_validation.line(value, 64)  # noqa: E731
 _FIELDS: Final[dict[Kind, dict[str, Cleaner]]] = {
     "regions": {"code": field_validation.matching("[1-9][0-9]{5}([0-9]{3}){0,2}", "region-code"), "name": _NAME},
-    "departments": {"code": _CODE, "name": _NAME, "aliases": field_validation.words(30, 100)},
+    "departments": {"code": _CODE, "name": _NAME, "aliases": field_validation.words(30, 100), "successor": _REFERENCE},
     "offices": {
         "code": lambda value: field_validation.line(value, 100),
         "department": _REFERENCE,
@@ -34,6 +34,7 @@ _FIELDS: Final[dict[Kind, dict[str, Cleaner]]] = {
         "credit_code": field_validation.credit_code,
         "seal": field_validation.matching(places_file.CODE, "seal"),
         "only_issues": field_validation.flag,
+        "successor": _REFERENCE,
         **_CONTACT,
     },
     "halls": {
@@ -112,6 +113,9 @@ def _cleaned(kind: Kind, sent: dict[str, Any], known: dict[str, Any]) -> tuple[d
                 entry[name] = stored
         except InvalidField as fault:
             wrong[name] = fault
+    # a reopened entry takes its work back
+    if "successor" in entry and not entry.get("closed") and entry.pop("successor") != known.get("successor"):
+        wrong["successor"] = InvalidField("successor-of-open")
     return entry, wrong
 
 
@@ -178,10 +182,18 @@ class _Check:
         for (name, _), spelling in _unique_spellings(entry).items():
             others = [each for each in self._owners[kind, folded(spelling)] if each != code]
             if others and folded(spelling) not in had:
-                yield name, InvalidField("doubled", value=spelling, other=others[0])
+                is_merger = name == "aliases" and others[0] in self._before[kind]
+                yield (
+                    name,
+                    InvalidField("doubled-department" if is_merger else "doubled", value=spelling, other=others[0]),
+                )
 
 
-_REFERENCES: Final[tuple[tuple[str, Kind], ...]] = (("department", "departments"), ("region", "regions"))
+_REFERENCES: Final[tuple[tuple[str, Kind], ...]] = (
+    ("department", "departments"),
+    ("region", "regions"),
+    ("successor", "departments"),
+)
 
 
 def _office_fault(office: dict[str, Any]) -> tuple[str, InvalidField | None]:

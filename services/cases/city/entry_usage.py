@@ -1,12 +1,87 @@
-"""Finds what still uses an entry of the directory. Such an entry cannot be deleted, only closed."""
+"""Finds what depends on an entry of the directory. Such an entry cannot be deleted, only closed."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Literal
 
-from onehall.contracts.city import KINDS, Directory, EntryDifference, EntryError, InUse, Kind, office_code
+from chassis.domain.places import Places
+from onehall.contracts.city import (
+    KINDS,
+    Directory,
+    EntryDifference,
+    EntryError,
+    InUse,
+    Kind,
+    PostCount,
+    Text,
+    Usage,
+    office_code,
+)
+from onehall.contracts.successors import office_region
+from services.cases.catalogue import handovers
 from services.cases.city import directory, directory_validation, store
 from services.cases.city.edit_context import Editing
+from services.cases.city.workload import Work
+
+
+@dataclass(frozen=True, slots=True)
+class Dependants:
+    """Everything that can depend on an entry. `bookings` are counted by hall and item."""
+
+    places: Places
+    workload: Sequence[Work]
+    bookings: Mapping[tuple[str, str | None], int]
+    posts: Sequence[PostCount] | None
+
+    def count(self, kind: Kind | Literal["items"], code: str, name: Text, successor_name: Text | None) -> Usage:
+        """Return what depends on an entry or a service. The workbook, the pages and the commands all show this."""
+        work = [work for work in self.workload if code in self._list_entries_of_work(work)[kind]]
+        items = {part.item for part in work}
+        posts = [post for post in self.posts or () if self._is_post_of(kind, code, post)]
+        return Usage(
+            kind=kind,
+            code=code,
+            name=name,
+            successor_name=successor_name,
+            services=sum(not part.cases for part in work),
+            cases=sum(part.cases for part in work),
+            staff=None if self.posts is None else sum(post["staff"] for post in posts),
+            clients=None if self.posts is None else sum(post["clients"] for post in posts),
+            bookings=sum(
+                count
+                for (hall, item), count in self.bookings.items()
+                if item in items or self._has_hall(kind, code, hall)
+            ),
+        )
+
+    def _list_entries_of_work(self, work: Work) -> Mapping[str, Collection[str]]:
+        departments = {
+            code
+            for department in work.departments
+            for code in self.places.successors.list_competent(department, work.region, work.item)
+        }
+        return {
+            "items": [work.item],
+            "regions": [work.region, office_region(work.region)],
+            "departments": departments,
+            "offices": [office_code(department, office_region(work.region)) for department in departments],
+            "halls": [],
+        }
+
+    def _is_post_of(self, kind: str, code: str, post: PostCount) -> bool:
+        if kind == "departments":
+            return post["department"] == code
+        if kind == "offices":
+            department, _, region = code.rpartition(".")
+            at = self.places.region_of(post["hall"])
+            # without a hall, somebody works for all offices of their department
+            return post["department"] == department and (at is None or office_region(at) == region)
+        return self._has_hall(kind, code, post["hall"])
+
+    def _has_hall(self, kind: str, code: str, hall: str | None) -> bool:
+        return (kind, code) in (("halls", hall), ("regions", self.places.region_of(hall)))
 
 
 def errors_of_deletions(
@@ -46,6 +121,11 @@ def _uses(editing: Editing, kind: Kind, after: Directory, in_use: InUse) -> Iter
     """Yield codes with what uses them. The last user of a code is named: the one that is hardest to change."""
     # an entry that has errors may lack fields
     items = editing.catalogue.all()
+    for handover in handovers.load(editing.session).successors.handovers:
+        if kind == "departments":
+            yield from ((code, "handovers") for code in (handover.department, handover.successor))
+        elif kind == "offices":
+            yield office_code(handover.department, handover.region), "handovers"
     if kind == "regions":
         yield from ((each.get("region", ""), "offices") for each in after["offices"])
         yield from ((each.get("region", ""), "halls") for each in after["halls"])

@@ -18,6 +18,7 @@ from services.cases.city import (
     store,
     translations,
 )
+from services.cases.city.change_impact import Impact
 from services.cases.city.edit_context import Editing
 
 
@@ -43,9 +44,11 @@ def move_in(editing: Editing, file: Path, in_use: InUse, dry_run: bool = False) 
     after: Any = {"departments": stored["departments"]}
     for kind in (kind for kind in KINDS if kind != "departments"):
         known, as_file = directory_diff.by_code(stored, kind), directory_diff.by_code(exported, kind)
-        # an entry that comes back unchanged from an export keeps what the file could not hold
+        # an entry that comes back unchanged from an export keeps what the file could not hold. No file undoes a merger
         after[kind] = [
-            known[code] if as_file.get(code) == entry else translations.without_derived(entry)
+            known[code]
+            if as_file.get(code) == entry or "successor" in known.get(code, ())
+            else translations.without_derived(entry)
             for code, entry in directory_diff.by_code(read, kind).items()
         ]
     if version.is_declared:
@@ -62,10 +65,12 @@ def move_in(editing: Editing, file: Path, in_use: InUse, dry_run: bool = False) 
     for code in (each["code"] for each in read["offices"]):
         errors += [directory_validation.error("offices", code, "code", "repeated")] if code in seen else []
         seen.add(code)
-    revision = version.revision
-    if not (errors or dry_run) and (differences or not version.is_declared):
-        revision = commands.save_directory(editing, version, moved, differences, in_use)
-    return {"revision": revision, "differences": differences, "errors": errors}
+    impact = Impact(editing, before, moved, differences, {}, in_use)
+    result = impact.preview(version.revision)
+    result["errors"] += errors
+    if not (result["errors"] or dry_run) and (differences or not version.is_declared):
+        result["revision"] = commands.save_directory(editing, version, moved, differences, in_use, impact.successors)
+    return result
 
 
 def _content_of(stored: Directory) -> dict[str, Any]:

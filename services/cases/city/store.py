@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from sqlalchemy import text
 
@@ -12,6 +13,7 @@ from chassis.db.database import Session
 from chassis.util import clock
 from onehall.contracts.city import Directory, Kind, Site, empty_directory
 from onehall.contracts.identity_verification import Requirement
+from services.cases.rules.workflow.states import OPEN
 
 _COLUMNS = "revision, directory, is_declared, undeclared_halls, site, verified_identity"
 _NEWEST = text(f"SELECT {_COLUMNS} FROM city_versions ORDER BY revision DESC LIMIT 1")  # noqa: S608
@@ -31,6 +33,17 @@ _FILTERS = (
 _BOOKINGS = text(
     "SELECT hall, line, count(*) FROM tickets WHERE hall = ANY (:halls) AND state = 'booked' GROUP BY hall, line"
 )
+_OPEN = ", ".join(f"'{status}'" for status in OPEN)
+# each half reads its own index of open cases
+_OPEN_CASES = text(
+    f"""
+    SELECT department, department, region, item, count(*) FROM cases WHERE handler IS NULL AND status IN ({_OPEN})
+    GROUP BY department, region, item
+    UNION ALL SELECT department, handler, region, item, count(*) FROM cases
+    WHERE handler IS NOT NULL AND status IN ({_OPEN}) GROUP BY department, handler, region, item
+    """  # noqa: S608
+)
+_BOOKED = text("SELECT hall, item, count(*) FROM tickets WHERE state = 'booked' GROUP BY hall, item")
 _USES: dict[Kind, dict[str, str]] = {
     "regions": {
         "cases": "SELECT unnest(ARRAY[region, left(region, 6)]) FROM cases",
@@ -93,6 +106,15 @@ def find_uses(session: Session, kind: Kind, codes: Collection[str]) -> dict[str,
 def count_bookings(session: Session, halls: Collection[str]) -> dict[tuple[str, str], int]:
     """Count the open bookings by hall and line."""
     return {(hall, line): count for hall, line, count in session.execute(_BOOKINGS, {"halls": list(halls)})}
+
+
+def count_open_cases(session: Session) -> Sequence[Any]:
+    """Return rows of the competent department, the handling one, the region, the item and the number of open cases."""
+    return session.execute(_OPEN_CASES).all()
+
+
+def count_bookings_by_item(session: Session) -> dict[tuple[str, str | None], int]:
+    return {(hall, item): count for hall, item, count in session.execute(_BOOKED)}
 
 
 def load_picture(session: Session, digest: str) -> bytes | None:

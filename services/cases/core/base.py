@@ -11,6 +11,7 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
+from chassis.messaging import outbox
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
@@ -46,6 +47,9 @@ class CasesBase(RegionalService):
         """Wait for the change that has woken a timer. Loading it apart would put all items into memory twice."""
         CATALOGUE.refresh(self.database, CITY.current(self.database, self.settings).referrals)
         return self.catalogue
+
+    def _newest_places(self) -> Places:
+        return CITY.refresh(self.database, self.settings).places
 
     @property
     def places(self) -> Places:
@@ -104,6 +108,7 @@ class CasesBase(RegionalService):
 
     def _transaction(self, session: Session, actor: Actor, read_catalogue: Callable[[], Catalogue]) -> Transaction:
         city = CITY.within(session, self.settings)
+        outbox.route_to_successors(session, city.places.successors)
         return Transaction(
             session=session,
             actor=actor,

@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import insert, text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import in_department
 from chassis.domain.region_filter import in_area
 from services.cases.core.store import case_history, cases
 from services.cases.rules.workflow.case import Case
@@ -27,7 +28,7 @@ _ASSIGN: Final = text("UPDATE cases SET assignee = :assignee WHERE number = :num
 _FORGET: Final = text(
     "UPDATE cases SET system = NULL WHERE number IN ("  # noqa: S608
     f"SELECT number FROM cases WHERE system = :system AND handler IS NOT NULL AND status IN ({_OPEN})"
-    f" AND department = :department AND assignee IS DISTINCT FROM system AND {in_area()} FOR UPDATE SKIP LOCKED)"
+    f" AND {in_department()} AND assignee IS DISTINCT FROM system AND {in_area()} FOR UPDATE SKIP LOCKED)"
 )
 
 

@@ -7,7 +7,7 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import staff_posts
 from chassis.runtime.event_handlers import on_event
-from chassis.runtime.timer import on_due
+from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CompanyChanged
 from services.cases.core.base import rpc_in_transaction
@@ -28,6 +28,13 @@ class CoreEntrypoints(DuplicateClaimEntrypoints):
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
         staff_departure.release_cases(self.within(session), due.key)
+
+    @timer(interval=300, wakes_on="catalogue_revision")
+    def release_moved_cases(self) -> bool:
+        if not self._newest_places().successors.moves:
+            return False
+        with self.database.transaction() as session:
+            return staff_departure.release_moved(self.within(session))
 
     @on_event("company.changed", at_once=True)
     def on_company_changed(self, session: Session, envelope: Envelope) -> None:

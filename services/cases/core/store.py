@@ -168,6 +168,14 @@ _ASSIGNED = (
     .where(cases.c.assignee == bindparam("account"), cases.c.status.in_(bindparam("open", expanding=True)))
     .order_by(cases.c.number)
 )
+_ASSIGNED_OF_ITEMS = text(
+    f"""
+    SELECT {", ".join(f"cases.{name}" for name in _FIELDS)}, coalesce(post.department, staff.department)
+    FROM cases JOIN case_staff AS staff ON staff.subject = assignee
+        LEFT JOIN staff_posts AS post ON post.account = assignee
+    WHERE item = ANY (:items) AND status = ANY (:open) AND assignee IS NOT NULL ORDER BY number
+    """  # noqa: S608
+)
 _HISTORY = Prepared(
     "case_history",
     f"SELECT {', '.join(case_history.c.keys())} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
@@ -449,6 +457,12 @@ def try_lock_case(session: Session, number: str) -> Case | None:
 def list_assigned(session: Session, account: str) -> list[tuple[Case, datetime | None]]:
     """List the open cases that are assigned to this account, each with the time when it was assigned."""
     return [(Case(*row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
+
+
+def list_assigned_of_items(session: Session, items: Collection[str]) -> list[tuple[Case, str]]:
+    """List the open cases of these items that somebody works on, each with the department of that officer or system."""
+    rows = session.execute(_ASSIGNED_OF_ITEMS, {"items": list(items), "open": list(OPEN)})
+    return [(Case(*row[:-1]), row[-1]) for row in rows]
 
 
 def has_entry(session: Session, number: str, event: str) -> bool:

@@ -20,6 +20,7 @@ from services.cases.rules.workflow.tasks import list_tasks
 
 
 def case_view(case: Case, catalogue: Catalogue) -> CaseView:
+    case = case.handed_over(catalogue.handovers.successors)
     view: CaseView = {
         "number": case.number,
         "item": case.item,

@@ -25,7 +25,7 @@ def require_editor(actor: Actor) -> None:
 
 
 def own_regions(actor: Actor, source: Source) -> list[str]:
-    return [str(each["region"]) for each in split_by_region(source).values() if _is_own(actor, each)]
+    return [str(each["region"]) for code, each in split_by_region(source).items() if _is_own(actor, code, each)]
 
 
 def can_read(actor: Actor, source: Source) -> bool:
@@ -37,7 +37,7 @@ def require_may_change(actor: Actor, before: Source | None, after: Source | None
     overrides, but nothing that other districts share."""
     old, new = (split_by_region(each) if each else {} for each in (before, after))
     for code, item in (*old.items(), *new.items()):
-        if not _is_own(actor, item) and as_json(old.get(code)) != as_json(new.get(code)):
+        if not _is_own(actor, code, item) and as_json(old.get(code)) != as_json(new.get(code)):
             raise NotPermitted("edit_items")
 
 
@@ -49,5 +49,5 @@ def list_changed_regions(before: Source | None, after: Source) -> list[str]:
     return [str(item["region"]) for item in changed or new.values()]
 
 
-def _is_own(actor: Actor, item: Source) -> bool:
-    return is_competent(actor, item["department"], str(item["region"]))
+def _is_own(actor: Actor, code: str, item: Source) -> bool:
+    return is_competent(actor, item["department"], str(item["region"]), code)

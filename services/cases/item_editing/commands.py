@@ -102,7 +102,7 @@ def _require_free_codes(tx: Transaction, draft: Draft, source: Source) -> None:
         official = str(own.get("official_code", ""))
         if official in tx.catalogue and official != before.get(code, {}).get("official_code"):
             holder = tx.catalogue.get(official)
-            if not is_competent(tx.actor, holder.department, holder.region):
+            if not is_competent(tx.actor, holder.department, holder.region, holder.code):
                 raise draft_validation.refusal("taken", official)
         if code in tx.catalogue:
             item = tx.catalogue.get(code)

@@ -51,7 +51,7 @@ def begin_draft(
     if audience and audience not in _AUDIENCES:
         raise InvalidInput([field_error("/audience", "enum", list(_AUDIENCES))])
     department, code = str(tx.actor.department), new_code("s")
-    if sum(not each.base_versions for each in store.list_drafts(tx.session, department)) >= MAX_NEW_DRAFTS:
+    if sum(not each.base_versions for each in store.list_drafts(tx.session, [department])) >= MAX_NEW_DRAFTS:
         raise InvalidInput([field_error("/name", "maxDrafts", MAX_NEW_DRAFTS)])
     given = {"code": code, "name": title, "department": department, "region": region, "audience": audience}
     own: Source = given | {"department_name": tx.catalogue.department_name(department)}

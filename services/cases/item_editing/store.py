@@ -28,12 +28,12 @@ _SAVE = text(
 )
 _LIST = text(
     """
-    SELECT code, source -> 'name' AS name, regions, status, base_versions FROM item_drafts
-    WHERE department = :department AND status <> 'unchanged'
+    SELECT code, source -> 'name' AS name, department, regions, status, base_versions FROM item_drafts
+    WHERE department = ANY (:departments) AND status <> 'unchanged'
     UNION ALL
-    SELECT code, later.source -> 'name', regions, 'approved', later.base_versions
+    SELECT code, later.source -> 'name', later.department, regions, 'approved', later.base_versions
     FROM item_scheduled_changes AS later JOIN item_drafts USING (code)
-    WHERE later.department = :department AND status = 'unchanged' AND later.review ->> 'ended' = ''
+    WHERE later.department = ANY (:departments) AND status = 'unchanged' AND later.review ->> 'ended' = ''
     """
 )
 _IN_REVIEW = f"SELECT {', '.join(_READ)} FROM item_drafts WHERE status IN {IN_REVIEW}"  # noqa: S608
@@ -77,8 +77,8 @@ def load(session: Session, code: str) -> Draft | None:
     return Draft(*row) if row else None
 
 
-def list_drafts(session: Session, department: str | None) -> Sequence[Any]:
-    return session.execute(_LIST, {"department": department}).all()
+def list_drafts(session: Session, departments: list[str]) -> Sequence[Any]:
+    return session.execute(_LIST, {"departments": departments}).all()
 
 
 def list_in_review(session: Session, item_codes: list[str]) -> list[Draft]:

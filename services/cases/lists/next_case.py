@@ -12,6 +12,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.working_days import day_of
 from services.cases.core import store as cases
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
@@ -28,15 +29,17 @@ _OPEN = ", ".join(f"'{status}'" for status in states.OPEN)
 # search the department's own cases and those passed to it separately, because each search has its own index; no user
 # input becomes part of this text
 _NEXT: Final = " UNION ALL ".join(
-    f"(SELECT number, due_on, sequence FROM cases WHERE {whose} AND status IN ({_OPEN})"  # noqa: S608
+    "(SELECT first.* FROM unnest(CAST(:department_codes AS text[])) AS own (code), LATERAL"  # noqa: S608
+    f" (SELECT number, due_on, sequence FROM cases WHERE {column} = own.code{more} AND status IN ({_OPEN})"
+    f" AND {in_department(column)}"
     " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
     f" AND (assignee IS NULL OR assignee = :me) AND {is_unrelated()}"
     " AND (barred_officer IS NULL OR barred_officer <> :me) AND (step_ends_from IS NULL OR step_ends_from <= :today)"
     " AND (advisers IS NULL OR :adviser = ANY (string_to_array(advisers, ' ')))"
     " AND NOT EXISTS (SELECT FROM case_reservations AS kept WHERE kept.number = cases.number"
     " AND kept.sequence = cases.sequence AND kept.officer <> :me AND kept.until > :now)"
-    f" AND {in_area()} ORDER BY due_on, number LIMIT 1)"
-    for whose in ("department = :department AND handler IS NULL", "handler = :department")
+    f" AND {in_area()} ORDER BY due_on, number LIMIT 1) AS first)"
+    for column, more in (("department", " AND handler IS NULL"), ("handler", ""))
 )
 _GET: Final = text(f"SELECT number FROM ({_NEXT}) AS first ORDER BY due_on, number LIMIT 1")  # noqa: S608
 # an officer has one reservation; if two reserve the same case at once, the second waits for the first and gets nothing
@@ -108,7 +111,7 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 
 
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
-    who = {"department": tx.actor.department, "area": area_of(tx.actor)}
+    who = department_values(tx.actor) | {"area": area_of(tx.actor)}
     who["adviser"] = roles.party_of(str(tx.actor.department), tx.actor.subject)
     when = {"now": tx.now, "today": day_of(tx.now)}
     return {**who, **when, **conflict_values(tx.actor), "due_on": due_on, "number": number}

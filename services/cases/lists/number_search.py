@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db.database import Session
+from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts import typed
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core.external_references import store as references
@@ -21,25 +21,26 @@ _ENDING: Final = re.compile("(?:尾号|尾號|尾数|尾數|…|\\.\\.\\.)?([0-9
 # all cases of a day begin alike, so only the end tells them apart. The first part reads the index of the last four
 # digits, whatever the planner thinks of the second one
 _ENDING_IN: Final = text(
-    """
+    f"""
     WITH ending AS MATERIALIZED (
-        SELECT number, department, handler, applicant FROM cases WHERE right(number, 4) = right(:digits, 4)
+        SELECT number, department, handler, region, item, applicant FROM cases
+        WHERE right(number, 4) = right(:digits, 4)
     )
     SELECT number FROM ending
     WHERE number LIKE '%' || :digits AND (CAST(:applicant AS text) IS NULL OR applicant = :applicant)
-        AND (CAST(:department AS text) IS NULL OR :department IN (department, handler))
+        AND (CAST(:department AS text) IS NULL OR {in_department()} OR {in_department("handler")})
     ORDER BY number DESC LIMIT :most
-    """
+    """  # noqa: S608
 )
 
 
-def find_ending(session: Session, query: str, applicant: str | None, department: str | None) -> list[str]:
+def find_ending(tx: Transaction, query: str, applicant: str | None, department: str | None) -> list[str]:
     """Return the newest cases of this applicant or department whose number ends in these digits, four or more."""
     ending = _ENDING.fullmatch(typed.compact(query).replace("-", ""))
     if ending is None:
         return []
     values = {"digits": ending[1], "applicant": applicant, "department": department, "most": MAX_MATCHES}
-    return list(session.execute(_ENDING_IN, values).scalars())
+    return list(tx.session.execute(_ENDING_IN, department_values(tx.actor) | values).scalars())
 
 
 def find_cases(tx: Transaction, keys: ProgressKeys | None, query: str, department: str | None) -> list[str]:
@@ -51,4 +52,4 @@ def find_cases(tx: Transaction, keys: ProgressKeys | None, query: str, departmen
     opened = [each.number for each in (keys.decode_code(query) if keys else ())]
     printed = number_blind_index.find_cases(tx, query)
     known = references.find_cases(tx.session, query)
-    return [*opened, *printed, *known, *find_ending(tx.session, query, None, department)]
+    return [*opened, *printed, *known, *find_ending(tx, query, None, department)]

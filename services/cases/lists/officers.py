@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.working_days import day_of, start_of
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
@@ -64,7 +65,7 @@ WITH_STATISTICS: Final = Prepared(
     FROM ({_OFFICERS}) AS officer, LATERAL (
         SELECT count(*) AS open, count(*) FILTER (WHERE due_stage >= {OVERDUE} AND clock_from IS NOT NULL) AS overdue
         FROM cases WHERE assignee = officer.subject AND status IN ({_OPEN})
-            AND coalesce(handler, department) = :department
+            AND {in_department("coalesce(handler, department)")}
     ) AS work
     """,  # noqa: S608 - the text has no user input
 )
@@ -96,4 +97,4 @@ def require_officers(tx: Transaction, accounts: Collection[str]) -> None:
 def values_of(tx: Transaction) -> dict[str, Any]:
     """Return the values for `LIST` and `WITH_STATISTICS`."""
     times = {"since": tx.now - ACTIVE_WITHIN, "midnight": start_of(day_of(tx.now))}
-    return {"department": tx.actor.department, "area": area_of(tx.actor), "most_officers": MAX_OFFICERS, **times}
+    return {**department_values(tx.actor), "area": area_of(tx.actor), "most_officers": MAX_OFFICERS, **times}

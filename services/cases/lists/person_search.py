@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_responses import CaseRow, CasesOfPerson
+from chassis.domain.department_filter import department_values, in_department
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted
@@ -24,8 +25,8 @@ from services.cases.rules.workflow.case import Case
 
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
 _VISIBLE: Final = (
-    f"(CAST(:department AS text) IS NULL OR department = :department OR handler = :department) AND {in_area()}"
-    f" AND NOT {has_conflict()}"
+    f"(CAST(:department AS text) IS NULL OR {in_department()} OR {in_department('handler')})"
+    f" AND {in_area()} AND NOT {has_conflict()}"
 )
 # the newest cases first. Those of each account are found with the applicant's index
 _OF_PERSON: Final = text(
@@ -68,6 +69,7 @@ def list_cases_of(
     area = area_of(tx.actor) if department is not None else None
     numbers = find_cases(tx, keys, reference, department) if reference else []
     values: dict[str, Any] = {"applicants": applicants, "numbers": numbers, "department": department, "area": area}
+    values = department_values(tx.actor) | values
     values["code"] = credit_code(reference) if reference else None
     values["limit"] = MAX_LIMIT + 1
     rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values | conflict_values(tx.actor))]

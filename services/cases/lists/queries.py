@@ -157,7 +157,7 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
         return SearchMatches(numbers=tuple(references.find_cases(tx.session, list_filters.reference)))
     if list_filters.q is None:
         return None
-    ending = number_search.find_ending(tx.session, list_filters.q, scope.columns.get("applicant"), scope.department)
+    ending = number_search.find_ending(tx, list_filters.q, scope.columns.get("applicant"), scope.department)
     printed = number_blind_index.find_cases(tx, list_filters.written or list_filters.q) if with_notes else ()
     theirs = (*references.find_cases(tx.session, list_filters.written or list_filters.q), *printed, *ending)
     digits = typed.digits(list_filters.q)
@@ -170,7 +170,7 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
     ranked = (sorted(found, key=lambda item: scope.department not in item.departments) for found in filed)
     items = tuple(item.code for found in ranked for item in found[:MAX_ITEMS])
     words = tokenize(list_filters.q) if with_notes else []
-    noted = store.find_noted(tx.session, words, scope.department) if words else ()
+    noted = store.find_noted(tx.session, words, scope) if words else ()
     return SearchMatches(items, (*theirs, *noted))
 
 

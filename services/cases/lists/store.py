@@ -6,7 +6,7 @@ cases and ten million. The text of the statements is fixed; user input is only p
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, fields
 from datetime import date, timedelta
 from functools import lru_cache
@@ -17,6 +17,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import Competence, department_values, find_competence, in_department, passes_rules
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql
@@ -173,10 +174,18 @@ def _keys(
     conditions, values = _conditions(scope, filters, after)
     order = _order(filters)
     several = {name: name for name in _SEVERAL if len(getattr(filters, name)) > 1}
+    inherited = _find_inherited(scope, filters)
+    for name, competence in inherited.items():
+        values |= competence.values(name)
+    if "department" in inherited:
+        several["department"] = "department_codes"
+        conditions += ["department = each_department.code", passes_rules("department")]
+    elif filters.department:
+        conditions.append(_equality("department", filters.department))
     parts = [
-        _part(turn, [*conditions, *after_cursor, *whose, *more], order, several | by_item)
+        _part(turn, [*conditions, *after_cursor, *whose, *more], order, several | by_code | by_item)
         for turn, after_cursor in _groups(filters, after)
-        for whose in _scope_conditions(scope, filters)
+        for whose, by_code in _scope_conditions(scope, filters, inherited)
         for more, by_item in _search_conditions(found)
     ]
     if not parts:
@@ -246,23 +255,51 @@ def _search_conditions(found: SearchMatches | None) -> list[tuple[list[str], dic
     return alternatives
 
 
-def _scope_conditions(scope: Scope, filters: Filters) -> list[list[str]]:
+def _find_inherited(scope: Scope, filters: Filters) -> dict[str, Competence]:
+    """Return the competence for each parameter that names departments, if a handover concerns them."""
+    named: dict[str, list[str | None]] = {
+        "own_department": [scope.department],
+        "handler": [filters.handler],
+        "department": [*filters.department],
+    }
+    found = {
+        name: find_competence(scope.reader.successors, tuple(filter(None, codes))) for name, codes in named.items()
+    }
+    return {name: competence for name, competence in found.items() if competence.rules}
+
+
+def _scope_conditions(
+    scope: Scope, filters: Filters, inherited: Collection[str]
+) -> list[tuple[list[str], dict[str, str]]]:
     """Return the SQL conditions that select the cases which the reader may see, as one list for each part of the UNION.
 
     With the filter `handler`, they select the cases that this department handles now: its own cases that it has not
     passed on, and cases that were passed to it.
     """
-    own = [f"{name} = :own_{name}" for name in scope.columns]
+
+    def part(parameters: Mapping[str, str], *more: str) -> tuple[list[str], dict[str, str]]:
+        conditions = []
+        several = {}
+        for column, name in parameters.items():
+            if name in inherited:
+                conditions += [f"{column} = each_{name}.code", passes_rules(column, name=name)]
+                several[name] = f"{name}_codes"
+            else:
+                conditions.append(f"{column} = :{name}")
+        return [*conditions, *more], several
+
+    own = {column: f"own_{column}" for column in scope.columns}
     if filters.handler is None:
-        return [own]
+        return [part(own)]
     if scope.department not in (None, filters.handler):
-        return [[*own, "handler = :handler"]]
-    rest = [condition for condition in own if not condition.startswith("department ")]
-    return [[*rest, "department = :handler", "handler IS NULL"], [*rest, "handler = :handler"]]
+        return [part(own | {"handler": "handler"})]
+    own.pop("department", None)
+    return [part(own | {"department": "handler"}, "handler IS NULL"), part(own | {"handler": "handler"})]
 
 
 def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list[str], dict[str, Any]]:
-    clauses = _equalities(filters) | _choices(filters)
+    clauses = _choices(filters)
+    clauses["item"] = _equality("item", filters.item) if filters.item else ""
     clauses["channel"] = "channel = :channel" if filters.channel else ""
     clauses["area"] = in_area() if scope.area else ""
     clauses["covered"] = authorization_sql.in_scope() if scope.reader.mandate else ""
@@ -284,13 +321,8 @@ def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list
     return [condition for condition in clauses.values() if condition], values
 
 
-def _equalities(filters: Filters) -> dict[str, str]:
-    counts = {name: len(getattr(filters, name)) for name in _SEVERAL}
-    return {
-        name: f"{name} = each_{name}.code" if count > 1 else f"{name} = :{name}"
-        for name, count in counts.items()
-        if count
-    }
+def _equality(name: str, values: Sequence[str]) -> str:
+    return f"{name} = each_{name}.code" if len(values) > 1 else f"{name} = :{name}"
 
 
 def _one_or_list(values: tuple[str, ...]) -> str | list[str] | None:
@@ -349,16 +381,16 @@ def _key(filters: Filters, number: str, due_on: date | None, turn: int) -> str:
 
 
 _NOTED: Final = text(
-    """
+    f"""
     SELECT DISTINCT n.number FROM case_notes n JOIN cases c ON c.number = n.number
     WHERE n.words @> CAST(:words AS text[])
-    AND (CAST(:department AS text) IS NULL OR :department IN (c.department, c.handler))
+    AND (CAST(:department AS text) IS NULL OR {in_department("c.department")} OR {in_department("c.handler")})
     ORDER BY n.number DESC LIMIT :most
-    """
+    """  # noqa: S608
 )
 
 
-def find_noted(session: Session, words: Sequence[str], department: str | None) -> tuple[str, ...]:
+def find_noted(session: Session, words: Sequence[str], scope: Scope) -> tuple[str, ...]:
     """Return the newest cases with a note that has all the words."""
-    values = {"words": list(words), "department": department, "most": MAX_NOTES}
+    values = department_values(scope.reader) | {"words": list(words), "department": scope.department, "most": MAX_NOTES}
     return tuple(session.execute(_NOTED, values).scalars())

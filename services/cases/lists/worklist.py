@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import CombinedQuery, Prepared
 from chassis.domain.case_responses import CaseRow
+from chassis.domain.department_filter import Competence, in_inherited
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
@@ -60,7 +61,7 @@ _COUNTED: Final = {
 }
 
 
-def _count_of(name: str, condition: str) -> str:
+def _count_of(name: str, condition: str, inherits: bool) -> str:
     """Return the SQL statement that counts the cases for one filter of the worklist.
 
     It reads the indexes of open cases, and stops at `MAX_COUNTED`.
@@ -69,47 +70,49 @@ def _count_of(name: str, condition: str) -> str:
         condition = f"status IN ({_OPEN}) AND {condition}"
     found = " UNION ALL ".join(
         f"(SELECT FROM cases WHERE {whose} AND {condition} AND {_VISIBLE} LIMIT :most)"
-        for whose in ("department = :department AND handler IS NULL", "handler = :department")
+        for whose in (f"{_is_own('department', inherits)} AND handler IS NULL", _is_own("handler", inherits))
     )
     return f"SELECT '{name}' AS name, least(count(*), :most) AS count FROM ({found}) AS found"  # noqa: S608
 
 
-_TO_CHECK = (
-    f"SELECT '{TO_CHECK}', count(*) FROM (SELECT FROM declaration_checks"  # noqa: S608 - the words are our own
-    f" WHERE department = :department AND outcome IS NULL AND {_VISIBLE} LIMIT :most) AS found"
-)
-_TO_CONFIRM = (
-    f"SELECT '{TO_CONFIRM}', count(*) FROM (SELECT FROM second_officer_requests"  # noqa: S608 - the words are our own
-    f" WHERE department = :department AND ended_at IS NULL AND {_VISIBLE} LIMIT :most) AS found"
-)
+def _count_requests(name: str, table: str, is_open: str, inherits: bool) -> str:
+    item = f"(SELECT item FROM cases WHERE number = {table}.number)"  # noqa: S608 - the words are our own
+    return (
+        f"SELECT '{name}', count(*) FROM (SELECT FROM {table}"  # noqa: S608
+        f" WHERE {_is_own('department', inherits, item)} AND {is_open} AND {_VISIBLE} LIMIT :most) AS found"
+    )
+
+
+def _is_own(column: str, inherits: bool, item: str = "item") -> str:
+    return in_inherited(column, item=item) if inherits else f"{column} = :department"
+
+
 _OPINIONS = f"SELECT '{OPINIONS}', count(*) FROM (SELECT FROM opinions AS opinion WHERE {FOR_ME} LIMIT :most) AS found"  # noqa: S608
 _DONE_TODAY = (
     f"SELECT '{DONE}', count(*) FROM (SELECT DISTINCT number, at FROM case_history"  # noqa: S608 - the words are our own
     f" WHERE actor_subject = :me AND {officers.IS_DONE} LIMIT :most) AS found"
 )
-_COUNT: Final = Prepared(
-    "worklist_counts",
-    WITH_CONFLICTS
-    + " UNION ALL ".join(
-        [*(_count_of(*each) for each in _COUNTED.items()), _TO_CHECK, _TO_CONFIRM, _OPINIONS, _DONE_TODAY]
-    ),
-)
-_PAGE_EXTRAS: Final = CombinedQuery(
-    "beside_worklist",
-    counts=_COUNT,
-    officers=officers.LIST,
-    papers=outstanding_requests.PROVIDED_DOCUMENTS,
-    applicants=applicant_label.SOURCES,
-)
-_PAGE_EXTRAS_FOR_SUPERVISORS: Final = CombinedQuery(
-    "beside_supervisors_worklist",
-    counts=_COUNT,
-    officers=officers.WITH_STATISTICS,
-    papers=outstanding_requests.PROVIDED_DOCUMENTS,
-    applicants=applicant_label.SOURCES,
-)
-"""What a page shows beside its list: how many cases are in the others, the colleagues, who the applicants of the
-listed cases are, and which documents they have provided."""
+
+
+@cache
+def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
+    """Return the query for what a page shows beside its list: how many cases are in the others, the colleagues, who the
+    applicants of the listed cases are, and which documents they have provided."""
+    counts = [
+        *(_count_of(name, condition, inherits) for name, condition in _COUNTED.items()),
+        _count_requests(TO_CHECK, "declaration_checks", "outcome IS NULL", inherits),
+        _count_requests(TO_CONFIRM, "second_officer_requests", "ended_at IS NULL", inherits),
+        _OPINIONS,
+        _DONE_TODAY,
+    ]
+    name = "beside_supervisors_worklist" if is_supervisor else "beside_worklist"
+    return CombinedQuery(
+        f"{name}_inherited" if inherits else name,
+        counts=Prepared("worklist_counts", WITH_CONFLICTS + " UNION ALL ".join(counts)),
+        officers=officers.WITH_STATISTICS if is_supervisor else officers.LIST,
+        papers=outstanding_requests.PROVIDED_DOCUMENTS,
+        applicants=applicant_label.SOURCES,
+    )
 
 
 def list_work(
@@ -164,7 +167,7 @@ def list_work(
 
 
 def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -> Mapping[str, list[dict[str, Any]]]:
-    statement = _PAGE_EXTRAS_FOR_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _PAGE_EXTRAS
+    statement = _page_extras(is_supervisor=tx.actor.has_role(SUPERVISOR), inherits=bool(Competence.of(tx.actor).rules))
     limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
     me = conflict_values(tx.actor)
     values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed), "labelled": labelled}

@@ -17,6 +17,7 @@ from onehall.contracts.events import ItemChanged
 from services.notify.bulletins import cross_posts, domain, file_store, store
 from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import CHANGE
+from services.notify.city import list_inherited
 
 PUBLISH: Final = "publish-bulletin"
 """The type of the scheduled event that publishes an approved bulletin at the chosen time."""
@@ -89,7 +90,7 @@ def lock(session: Session, actor: Actor, bulletin: str) -> BulletinState:
     """Lock a bulletin in the database and return it. Raise `NotFound` if it does not belong to the actor's
     department."""
     state = store.lock(session, bulletin)
-    if state is None or state.department != actor.department:
+    if state is None or state.department not in list_inherited(actor.department or ""):
         raise NotFound("bulletin", bulletin)
     return state
 

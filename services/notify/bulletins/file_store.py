@@ -36,7 +36,7 @@ _GET_PUBLIC = text(
 )
 _GET_OF_DEPARTMENT = text(
     f"""
-    {_GET} JOIN bulletins b ON b.id = f.bulletin AND b.department = :department
+    {_GET} JOIN bulletins b ON b.id = f.bulletin AND b.department = ANY (:departments)
     WHERE f.id = :id AND f.bulletin = :bulletin AND EXISTS ({_USED_BY})
     """
 )
@@ -75,8 +75,8 @@ def get_public(session: Session, bulletin: str, file: str) -> Any:
     return session.execute(_GET_PUBLIC, {"id": file, "bulletin": bulletin}).one_or_none()
 
 
-def get_of_department(session: Session, department: str, bulletin: str, file: str) -> Any:
-    values = {"id": file, "bulletin": bulletin, "department": department}
+def get_of_department(session: Session, departments: list[str], bulletin: str, file: str) -> Any:
+    values = {"id": file, "bulletin": bulletin, "departments": departments}
     return session.execute(_GET_OF_DEPARTMENT, values).one_or_none()
 
 

@@ -12,6 +12,7 @@ from onehall.contracts.errors import NotFound
 from services.notify.bulletins import cross_posts, domain, file_store, files, public_search, store, views
 from services.notify.bulletins.public_search import Filters
 from services.notify.bulletins.views import NamesOf
+from services.notify.city import list_inherited
 from services.notify.queries import decode_cursor, encode_cursor
 
 _MAX_PAGE_SIZE = 100
@@ -47,7 +48,7 @@ def list_of_department(
     """Return one page of all bulletins of the actor's department. Those that were changed last come first."""
     department, size, after = domain.require_editor(actor), _size(limit), decode_cursor(cursor)
     with database.transaction() as session:
-        rows = store.list_of_department(session, department, after, size + 1)
+        rows = store.list_of_department(session, list_inherited(department), after, size + 1)
     shown = rows[:size]
     more = encode_cursor(shown[-1].changed_at, shown[-1].id) if len(rows) > size else None
     items = [views.of_department(row, store.state_of(row), names_of) for row in shown]
@@ -60,7 +61,7 @@ def get_of_department(database: Database, actor: Actor, bulletin: str, names_of:
     with database.transaction() as session:
         row = store.get(session, require_id(bulletin))
         posted = cross_posts.find(session, row.id) if row else ()
-    if row is None or row.department != department:
+    if row is None or row.department not in list_inherited(department):
         raise NotFound("bulletin", bulletin)
     state = store.state_of(row)
     is_own = actor.subject in state.authors
@@ -91,7 +92,7 @@ def get_file_of_department(database: Database, actor: Actor, bulletin: str, file
     are not public."""
     department, known, file_id = domain.require_editor(actor), require_id(bulletin), files.id_of(file)
     with database.transaction() as session:
-        row = file_store.get_of_department(session, department, known, file_id)
+        row = file_store.get_of_department(session, list_inherited(department), known, file_id)
     return files.stored(row, file)
 
 

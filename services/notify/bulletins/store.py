@@ -58,7 +58,7 @@ _ADD_PUBLIC = text(
 )
 _OF_DEPARTMENT = text(
     f"""
-    {_LATEST} WHERE b.department = :department
+    {_LATEST} WHERE b.department = ANY (:departments)
         AND (CAST(:at AS timestamptz) IS NULL OR (b.changed_at, b.id) < (:at, CAST(:id AS uuid)))
     ORDER BY b.changed_at DESC, b.id DESC LIMIT :limit
     """
@@ -134,10 +134,10 @@ def begin_correction(session: Session, state: BulletinState, author: str) -> Non
 
 
 def list_of_department(
-    session: Session, department: str, after: tuple[datetime, str] | None, limit: int
+    session: Session, departments: list[str], after: tuple[datetime, str] | None, limit: int
 ) -> Sequence[Any]:
     at, bulletin = after or (None, None)
-    values = {"department": department, "at": at, "id": bulletin, "limit": limit}
+    values = {"departments": departments, "at": at, "id": bulletin, "limit": limit}
     return session.execute(_OF_DEPARTMENT, values).all()
 
 

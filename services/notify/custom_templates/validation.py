@@ -65,7 +65,7 @@ def fields_of(event: str) -> tuple[str, ...]:
     """Return the names of the fields, such as `number`, that a text about this event may contain."""
     if event.startswith(("account.", "rater.")):
         return OF_AN_ACCOUNT
-    if event.startswith("rectification.escalated"):
+    if event.startswith(("rectification.escalated", "work.unstaffed")):
         return OF_AN_OVERDUE_RATING
     if event in YOUR_TURN:
         return (*OF_A_DRAFT, "hall", "queue_number", "counter")

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -13,12 +14,13 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WorkNotice
 from services.notify import metrics
 from services.notify import store as messages
+from services.notify.city import current_successors
 from services.notify.domain import DEFAULT_CHANNELS, MAIL
 from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
 from services.notify.gateway_api_client import ApiUnavailable
-from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, WORK_DIGEST
+from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, UNSTAFFED, WORK_DIGEST
 
 log = logging.getLogger(__name__)
 
@@ -103,9 +105,9 @@ def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> 
         due = store.claim(session, BATCH, LEASE_SECONDS)
     waiting = {each.event_id for each in due}
     try:
-        for each in due:
+        for each in map(_readdress, due):
             subject, people = _recipients(each, staff_of)
-            if people or subject.endswith(TO_DEPARTMENT):
+            if people or subject.endswith(TO_DEPARTMENT) or subject == UNSTAFFED:
                 # a department without officers still has the case in its worklist
                 _notify(database, each, subject, people, mornings)
             else:
@@ -123,6 +125,13 @@ def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> 
     return len(due)
 
 
+def _readdress(escalation: Escalation) -> Escalation:
+    """Return the message for the department that has the work today."""
+    # a department can still be asked for its opinion on a service that has moved away from it
+    item = None if escalation.told.startswith("work.opinion-") else escalation.item
+    return replace(escalation, department=current_successors().current(escalation.department, escalation.region, item))
+
+
 def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[str]]:
     """Return which text is sent about an escalation, and to whom: to the staff of the department with the right role,
     or to operators if there is nobody."""
@@ -130,6 +139,9 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return escalation.told, staff_of(OFFICER, escalation.department, escalation.region)
     if escalation.role == OPERATOR:
         return escalation.told + FURTHER, staff_of(OPERATOR, None, None)
+    if escalation.told == UNSTAFFED:
+        # supervisors are officers, so those who are left work in other regions
+        return UNSTAFFED, staff_of(escalation.role, escalation.department, None)
     people = staff_of(escalation.role, escalation.department, escalation.region)
     if people:
         return escalation.told, people

@@ -23,6 +23,8 @@ from sqlalchemy import (
 )
 
 from chassis.db.database import Session
+from onehall.contracts.successors import ANY_REGION
+from services.notify.city import list_inherited
 from services.notify.deliveries import is_superseded
 from services.notify.domain import LETTER
 from services.notify.letters.domain import PRINTED, PRINTING, Office
@@ -55,7 +57,8 @@ _OUTDATE = text(
 
 def _of(office: Office) -> tuple[ColumnElement[bool], ...]:
     """Return the SQL conditions that select the letters that officers of this office print."""
-    own = (_ROW.channel == LETTER, _ROW.department == office.department)
+    # letters have no region. Those of one office or service follow when the sender checks them again, within a day
+    own = (_ROW.channel == LETTER, _ROW.department.in_(list_inherited(office.department, ANY_REGION)))
     return own if office.hall is None else (*own, literal(office.hall) == any_(_ROW.halls))
 
 

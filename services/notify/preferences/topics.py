@@ -168,6 +168,8 @@ COMPANY_STATED: Final = "company.stated"
 
 WELCOME: Final = "account.registered"
 
+UNSTAFFED: Final = "work.unstaffed"
+
 TO_STAFF: Final = {
     "case.escalated": ACTION,
     "case.escalated-further": ACTION,
@@ -187,6 +189,8 @@ TO_STAFF: Final = {
     "work.basis-lost-department": WORK,
     "work.shared": WORK,
     "work.item-review-wanted": WORK,
+    UNSTAFFED: ACTION,
+    "work.unstaffed-further": ACTION,
     "work.item-published": WORK,
     "work.item-returned": WORK,
     "work.item-failed": ACTION,

@@ -229,6 +229,20 @@ events:
       Open the case to see its limit and all documents. If it is not for you, release it there or assign it to a colleague.
 
   # to the officer that several cases were assigned to at once. `number` is how many
+  work.unstaffed:
+    subject: "No officer works on {{ item }}"
+    body: |
+      The {{ department }} has no officer for {{ item }}, and perhaps for further services in the same district. Deadlines keep running.
+
+      Please ask the platform's operator to appoint one.
+
+  work.unstaffed-further:
+    subject: "No officer works on {{ item }}"
+    body: |
+      The {{ department }} has no officer for {{ item }}, and perhaps for further services in the same district. Deadlines keep running.
+
+      Please appoint one, or name a successor for the office. The command onehall doctor names the services.
+
   work.shared:
     subject: "{{ number }} cases were assigned to you"
     body: |

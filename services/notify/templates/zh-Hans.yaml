@@ -224,6 +224,20 @@ events:
       办理期限和已提交的材料在办件页面上。如果不应由您办理，请在该页面退回或者转交同事。
 
   # to the officer that several cases were assigned to at once. `number` is how many
+  work.unstaffed:
+    subject: "“{{ item }}”没有审批人员"
+    body: |
+      {{ department }}的“{{ item }}”没有审批人员，同一区划的其他事项也可能如此。办理时限仍在计算。
+
+      请联系平台运维人员指定审批人员。
+
+  work.unstaffed-further:
+    subject: "“{{ item }}”没有审批人员"
+    body: |
+      {{ department }}的“{{ item }}”没有审批人员，同一区划的其他事项也可能如此。办理时限仍在计算。
+
+      请指定审批人员，或为该办理单位指定承接部门。运行 onehall doctor 可查看涉及的事项。
+
   work.shared:
     subject: "有 {{ number }} 件办件交给您办理"
     body: |

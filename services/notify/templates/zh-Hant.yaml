@@ -224,6 +224,20 @@ events:
       辦理期限和已提交的材料在辦件頁面上。如果不應由您辦理，請在該頁面退回或者轉交同事。
 
   # to the officer that several cases were assigned to at once. `number` is how many
+  work.unstaffed:
+    subject: "「{{ item }}」沒有審批人員"
+    body: |
+      {{ department }}的「{{ item }}」沒有審批人員，同一區劃的其他事項也可能如此。辦理時限仍在計算。
+
+      請聯繫平台運維人員指定審批人員。
+
+  work.unstaffed-further:
+    subject: "「{{ item }}」沒有審批人員"
+    body: |
+      {{ department }}的「{{ item }}」沒有審批人員，同一區劃的其他事項也可能如此。辦理時限仍在計算。
+
+      請指定審批人員，或為該辦理單位指定承接部門。運行 onehall doctor 可查看涉及的事項。
+
   work.shared:
     subject: "有 {{ number }} 件辦件交由您辦理"
     body: |

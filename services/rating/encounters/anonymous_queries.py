@@ -8,6 +8,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import in_area
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import area_of, is_competent
@@ -16,11 +17,11 @@ from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating,
 _PAGE: Final = text(
     f"""
     SELECT {", ".join(COLUMNS)} FROM anonymous_ratings
-    WHERE department = :department AND {in_area()} AND (month, id) < (:month, :after)
+    WHERE {in_department()} AND {in_area()} AND (month, id) < (:month, :after)
     ORDER BY month DESC, id DESC LIMIT :limit
     """  # noqa: S608 - the names are our own
 )
-_WHERE: Final = text("SELECT department, region FROM anonymous_ratings WHERE id = :id")
+_WHERE: Final = text("SELECT department, region, item FROM anonymous_ratings WHERE id = :id")
 
 
 def may_read(actor: Actor) -> bool:
@@ -32,7 +33,7 @@ def may_read(actor: Actor) -> bool:
 def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: int) -> list[AnonymousRating]:
     """Return one page of the anonymous ratings that an officer may read, the latest months first. Within a month the
     order is random."""
-    whose = {"department": actor.department, "area": area_of(actor)}
+    whose = department_values(actor) | {"area": area_of(actor)}
     rows = session.execute(_PAGE, whose | {"month": after[0], "after": after[1], "limit": limit})
     return [rating_of(row) for row in rows]
 
@@ -40,4 +41,4 @@ def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: in
 def may_read_rating(session: Session, actor: Actor, rating: str) -> bool:
     """Return whether an anonymous rating with this id exists and the actor may read it."""
     where = session.execute(_WHERE, {"id": rating}).one_or_none() if may_read(actor) else None
-    return where is not None and is_competent(actor, where.department, where.region)
+    return where is not None and is_competent(actor, where.department, where.region, where.item)

@@ -47,7 +47,7 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     )
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:
-        access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"])
+        access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"], shown["item"])
     encounters, may_know = encounters_in(shown), is_own or shown["is_by_code"]
     rated = store.list_rated(tx.session, number) if may_know else set()
     anonymous = (

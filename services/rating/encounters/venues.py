@@ -16,6 +16,7 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db import cooldown_keys
+from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import in_area
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
@@ -37,6 +38,7 @@ MAX_NAME: Final = 100
 MAX_CODE: Final = 64
 
 _DAY: Final = timedelta(days=1)
+_IS_OWN: Final = in_department(item="NULL")
 _COLUMNS: Final = "id, department, region, hall, name"
 _ADD = text(
     "INSERT INTO places (id, department, region, hall, name)"
@@ -45,12 +47,12 @@ _ADD = text(
 _GET = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND removed_at IS NULL")  # noqa: S608
 _REMOVE = text(
     "UPDATE places SET removed_at = :now"  # noqa: S608
-    f" WHERE id = :id AND department = :department AND {in_area()} AND removed_at IS NULL RETURNING id"
+    f" WHERE id = :id AND {_IS_OWN} AND {in_area()} AND removed_at IS NULL RETURNING id"
 )
 _PAGE = text(
     f"""
     SELECT {_COLUMNS} FROM places
-    WHERE department = :department AND {in_area()} AND id > :after AND removed_at IS NULL ORDER BY id LIMIT :limit
+    WHERE {_IS_OWN} AND {in_area()} AND id > :after AND removed_at IS NULL ORDER BY id LIMIT :limit
     """  # noqa: S608 - the names are our own
 )
 
@@ -135,7 +137,7 @@ def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:
     actor = tx.actor
     if actor.department is None or actor.act is not None or not actor.has_role("officer"):
         raise NotPermitted(action)
-    return {"department": actor.department, "area": area_of(actor)}
+    return department_values(actor) | {"area": area_of(actor)}
 
 
 def _require_text(given: object, pointer: str, max_length: int) -> str:

@@ -146,7 +146,7 @@ def parties_of(actor: Actor, ticket: Ticket, joint_item: str | None = None) -> f
         return frozenset()
     found = set()
     if actor.has_role("officer"):
-        if is_competent(actor, ticket.department, ticket.region):
+        if is_competent(actor, ticket.department, ticket.region, ticket.item):
             found.add(DEPARTMENT)
             if actor.has_role("supervisor"):
                 found.add(SUPERVISOR)

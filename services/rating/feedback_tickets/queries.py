@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any, Final
 
+from chassis.domain.department_filter import Competence
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
@@ -45,12 +46,12 @@ def list_work(
     supervisors get it, because nobody else may open it. `view` is a function that returns what the list shows of each
     ticket. The default is `ticket_view`.
     """
-    department = _require_department(tx.actor)
+    competence = _require_department(tx.actor)
     if shown is not None and shown not in FILTERS:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(FILTERS))])
     size, after = require_limit(limit), _parse_cursor_key(decode(cursor, _is_cursor_key))
     handler = tx.actor.subject if shown == MINE else None
-    work = store.Work(kind, department, area_of(tx.actor), handler, tx.actor.represents)
+    work = store.Work(kind, competence, area_of(tx.actor), handler, tx.actor.represents)
     if shown != TO_REVIEW:
         found = store.list_open(tx.session, work, after, size + 1)
     else:
@@ -61,16 +62,19 @@ def list_work(
 def count_work(tx: Transaction) -> dict[str, int]:
     """Return how much open work the officer is competent for, at most `MAX_COUNTED` of each kind: citizens' messages,
     and rectifications after bad ratings."""
-    department = _require_department(tx.actor)
+    competence = _require_department(tx.actor)
     kinds = (MESSAGE, RECTIFICATION)
-    return store.count_open(tx.session, kinds, department, area_of(tx.actor), tx.actor.represents, MAX_COUNTED)
+    return store.count_open(tx.session, kinds, competence, area_of(tx.actor), tx.actor.represents, MAX_COUNTED)
 
 
-def _require_department(actor: Actor) -> str:
-    """Return the department for which the actor works as an officer. Raise `NotPermitted` for anybody else."""
+def _require_department(actor: Actor) -> Competence:
+    """Return the competence of the department for which the actor works as an officer.
+
+    Raise `NotPermitted` for anybody else.
+    """
     if actor.department is None or actor.act is not None or not actor.has_role("officer"):
         raise NotPermitted("list_work")
-    return actor.department
+    return Competence.of(actor)
 
 
 def described(tx: Transaction, ticket: Ticket, steps: Mapping[str, Step]) -> dict[str, Any]:

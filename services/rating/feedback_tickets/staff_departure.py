@@ -22,7 +22,7 @@ BATCH: Final = 100
 """How many tickets one transaction may release."""
 
 _TAKEN = """
-    SELECT id, department, region, (
+    SELECT id, department, region, item, (
         SELECT max(at) FROM matter_entries
         WHERE matter = matters.id AND actor = :account AND action IN ('claim', 'verify')
     ) AS since
@@ -74,4 +74,4 @@ def _keeps(tx: Transaction, post: Post, row: Row[Any]) -> bool:
     """
     is_newer = post.left_at is None or (row.since is not None and row.since > post.left_at)
     actor = post.actor(tx.places)
-    return is_newer and actor.has_role("officer") and is_competent(actor, row.department, row.region)
+    return is_newer and actor.has_role("officer") and is_competent(actor, row.department, row.region, row.item)

@@ -10,6 +10,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import Competence, in_department
 from chassis.domain.region_filter import in_area
 from services.rating.feedback_tickets.domain import Entry, Ticket
 
@@ -45,7 +46,7 @@ class Work:
     """
 
     kind: str
-    department: str
+    competence: Competence
     area: str | None = None
     handler: str | None = None
     represents: tuple[str, ...] = ()
@@ -58,19 +59,20 @@ _HAS_NO_CONFLICT: Final = "(is_anonymous OR asker IS NULL OR asker <> ALL (CAST(
 def _open_of(whose: str) -> str:
     return f"""
         SELECT {_LISTED} FROM matters
-        WHERE kind = :kind AND {whose} = :department AND closed_at IS NULL AND {in_area()} AND {_HAS_NO_CONFLICT}
+        WHERE kind = :kind AND {whose} AND closed_at IS NULL AND {in_area()} AND {_HAS_NO_CONFLICT}
             AND (CAST(:handler AS text) IS NULL OR handler = :handler)
             AND (coalesce(due_on, 'infinity'), id) > (CAST(:due_on AS date), :after)
         ORDER BY coalesce(due_on, 'infinity'), id LIMIT :limit
     """  # noqa: S608 - the names are our own
 
 
-_OPEN, _TO_REVIEW = text(_open_of("department")), text(_open_of("reviewer"))
+_OPEN = text(_open_of(in_department()))
+_TO_REVIEW = text(_open_of(in_department("reviewer", item="NULL")))
 _COUNT_OPEN = text(
     f"""
     SELECT kind, (
         SELECT count(*) FROM (
-            SELECT FROM matters WHERE matters.kind = kinds.kind AND department = :department AND closed_at IS NULL
+            SELECT FROM matters WHERE matters.kind = kinds.kind AND {in_department()} AND closed_at IS NULL
                 AND {in_area()} AND {_HAS_NO_CONFLICT} LIMIT :most
         ) AS found
     ) AS count FROM unnest(CAST(:kinds AS text[])) AS kinds (kind)
@@ -120,11 +122,16 @@ def list_open(session: Session, work: Work, after: tuple[date, str], limit: int)
 
 
 def count_open(
-    session: Session, kinds: Sequence[str], department: str, area: str | None, represents: Sequence[str], max_count: int
+    session: Session,
+    kinds: Sequence[str],
+    competence: Competence,
+    area: str | None,
+    represents: Sequence[str],
+    max_count: int,
 ) -> dict[str, int]:
     """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
     Counting stops at `max_count`."""
-    values = {"kinds": list(kinds), "department": department, "area": area, "most": max_count}
+    values = competence.values() | {"kinds": list(kinds), "area": area, "most": max_count}
     values["represents"] = list(represents)
     return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
 
@@ -152,5 +159,5 @@ def _page(session: Session, statement: Any, work: Work, after: tuple[date, str],
     due_on, last = after
     # infinity sorts after every date, and psycopg2 has no value for it
     position = {"due_on": "infinity" if due_on == NEVER else due_on.isoformat(), "after": last}
-    values = asdict(work) | position | {"limit": limit, "represents": list(work.represents)}
+    values = asdict(work) | work.competence.values() | position | {"limit": limit, "represents": list(work.represents)}
     return [Ticket(*row) for row in session.execute(statement, values)]

@@ -252,7 +252,7 @@ def _merge(ctx: ActionContext) -> None:
     is_possible = (
         other is not None
         and other.kind == MESSAGE
-        and other.department == ctx.ticket.department
+        and ctx.tx.actor.works_for(str(other.department), other.region)
         and DEPARTMENT in parties_of(ctx.tx.actor, other)
         and other.id != ctx.ticket.id
         and other.status == domain.OPEN

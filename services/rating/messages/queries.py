@@ -69,7 +69,10 @@ def list_statuses(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
     if len(ids) > MAX_IDS:
         raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MAX_IDS)])
     rows = store.list_statuses(tx.session, [each for each in ids if is_name(each)])
-    return {row.id: {"status": row.status, "handled_by": row.department} for row in rows}
+    return {
+        row.id: {"status": row.status, "handled_by": tx.places.successors.current(row.department, row.region)}
+        for row in rows
+    }
 
 
 def described(tx: Transaction, message_id: str) -> dict[str, Any]:

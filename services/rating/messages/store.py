@@ -30,7 +30,7 @@ _SAVE = text(
 )
 _GET = text(f"SELECT {_LISTED} FROM messages WHERE id = :id")  # noqa: S608
 _GET_ALL = text(f"SELECT {_LISTED} FROM messages WHERE id = ANY (:ids)")  # noqa: S608
-_STATUSES = text("SELECT id, status, department FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
+_STATUSES = text("SELECT id, status, department, region FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
 _CHANGE_WRITER = text("UPDATE matters SET asker = :account WHERE asker = :former AND kind = 'message'")
 _MERGED = text("SELECT id FROM messages WHERE merged_into = :id ORDER BY id")
 _MERGED_LIMITS = text("SELECT own_due_on FROM messages WHERE merged_into = :id AND own_due_on IS NOT NULL")

@@ -101,7 +101,7 @@ def _write(
         about.get("region") or "",
         tx.now,
         tx.now,
-        department=about["department"],
+        department=tx.places.successors.current(about["department"], about.get("region")),
         number=case["number"] if case else None,
         asker=writer,
     )

@@ -69,7 +69,7 @@ def _act(
         return ticket
     settings = tx.settings
     reviewer = domain.reviewer_of(
-        ticket.department, settings.reviewing_department, settings.second_reviewing_department
+        ticket, tx.places.successors, settings.reviewing_department, settings.second_reviewing_department
     )
     try:
         step = require_step(domain.steps_for(reviewer), ticket, name, frozenset(parties))

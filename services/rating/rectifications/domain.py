@@ -13,6 +13,7 @@ from functools import lru_cache
 from typing import Final
 
 from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.successors import Successors
 from services.rating.feedback_tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Step, Ticket
 from services.rating.rating_record import Opinion
 
@@ -109,10 +110,12 @@ def require_name(action: object, decision: object) -> str:
     return str(decision)
 
 
-def reviewer_of(department: str | None, first: str | None, second: str | None) -> str | None:
+def reviewer_of(ticket: Ticket, successors: Successors, first: str | None, second: str | None) -> str | None:
     """Return which of two departments reviews the work of a department: the first one that is not this department
     itself, or None."""
-    return next((each for each in (first, second) if each and each != department), None)
+    own = (ticket.department, successors.current(ticket.department or "", ticket.region, ticket.item))
+    reviewers = (successors.current(reviewer, ticket.region) for reviewer in (first, second) if reviewer)
+    return next((reviewer for reviewer in reviewers if reviewer not in own), None)
 
 
 def steps_for(reviewer: str | None) -> Mapping[str, Step]:

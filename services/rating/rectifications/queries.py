@@ -94,7 +94,7 @@ def answer_day(tx: Transaction, ticket: Any) -> date | None:
 def _for_staff(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     settings = tx.settings
     reviewer = domain.reviewer_of(
-        ticket.department, settings.reviewing_department, settings.second_reviewing_department
+        ticket, tx.places.successors, settings.reviewing_department, settings.second_reviewing_department
     )
     described = tickets.described(tx, ticket, domain.steps_for(reviewer))
     access_log.log_ticket_access(tx, ticket)

@@ -47,7 +47,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
     rows = [
         row
         for row in tx.session.execute(_RATINGS, {"ids": list(ids), "numbers": numbers})
-        if is_competent(tx.actor, row.department, row.region)
+        if is_competent(tx.actor, row.department, row.region, row.item)
         and (row.applicant is None or may_see(tx.actor, row.department, row.region, Target(row.applicant, row.item)))
     ]
     access_log.log_ratings_access(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])

@@ -13,13 +13,16 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
+from chassis.domain.city_replica import COPY
+from chassis.domain.places import Places
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
+from onehall.contracts.successors import Successors
 from services.notify import queries, store
 from services.notify.contact_and_case_client import DirectoryUnavailable
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
-from services.notify.escalations import commands, digests
+from services.notify.escalations import commands, digests, unstaffed_offices
 from services.notify.escalations.digests import Mornings
 from services.notify.preferences import commands as preferences
 from services.notify.preferences.topics import WORK_DIGEST
@@ -436,3 +439,27 @@ def test_work_digest_omits_reassigned_cases_and_lost_roles(notify_database, staf
     for subject in (officer, supervisor):
         with pytest.raises(NotWanted):
             listed(subject)
+
+
+def test_the_successor_is_notified_of_an_inherited_case(notify_database, staff, received_by, monkeypatch):
+    monkeypatch.setattr(COPY, "places", Places(successors=Successors([("parks", "", "", "forestry")])))
+    supervisor = staff.add("supervisor", "forestry")
+    escalate(notify_database)
+    notify_due(notify_database, staff)
+    assert [event for event, _ in received_by(supervisor)[0]] == ["case.escalated"]
+
+
+def test_an_office_without_officers_is_reported_once_each_time(notify_database, received_by):
+    people = {"supervisor": str(uuid.uuid4()), "operator": str(uuid.uuid4())}
+    lost = [{"department": "parks", "region": "330100", "items": ["elderly-card"], "cases": 2}]
+    counts = []
+    for minutes, offices in enumerate((lost, [], lost, lost, lost, [], lost, lost)):
+        with notify_database.transaction() as session:
+            unstaffed_offices.report(session, offices, AT + timedelta(minutes=minutes))
+        notify_due(notify_database, lambda role, *_: [people[role]])
+        counts.append(len(received_by(people["operator"])[0]))
+    assert counts == [0, 0, 0, 1, 1, 1, 1, 2]
+    assert received_by(people["supervisor"]) == (
+        [("work.unstaffed", "No officer works on Elderly concession card")] * 2,
+        2,
+    )

@@ -2,14 +2,18 @@
 notified."""
 
 import base64
-from datetime import UTC, datetime
+from dataclasses import replace
+from datetime import UTC, date, datetime
 
 import pytest
 from sqlalchemy import text
 
 from chassis.domain.calendars import published
+from chassis.domain.department_filter import Competence
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.successors import Successors
+from services.rating.feedback_tickets import store as tickets
 from services.rating.rectifications import commands, queries
 from tests.support.rating.rectifications import Office, staff
 
@@ -310,3 +314,19 @@ def test_answer_to_a_stale_revision_is_refused(office):
     with pytest.raises(TextChanged):
         answer(read["sequence"])
     assert answer(read["sequence"] + 2).status == "answered"
+
+
+def test_a_successor_gets_the_bad_ratings_of_the_service_that_has_moved(office, rating_database):
+    moved = office.rate(office.opinion(item="meals"))
+    stayed = office.rate(office.opinion(item="visits"))
+    successors = Successors([(office.rated, "", "meals", "successor")])
+    old = replace(office.officer, successors=successors)
+    for officer, own, other in ((old, stayed, moved), (replace(old, department="successor"), moved, stayed)):
+        assert "verify" in office.see(officer, own)["actions"]
+        with pytest.raises(NotFound):
+            office.see(officer, other)
+        with rating_database.transaction() as session:
+            listed = tickets.list_open(
+                session, tickets.Work("rectification", Competence.of(officer)), (date.min, ""), 9
+            )
+        assert [ticket.id for ticket in listed] == [own]

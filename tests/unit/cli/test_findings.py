@@ -30,6 +30,7 @@ FOUND_BY = (
     "doctor/unprovided_documents",
     "doctor/unchosen_audiences",
     "doctor/manual_repairs",
+    "doctor/unstaffed_services",
     "doctor/initial_setup",
     "doctor/verified_identity",
     "common/unfinished_upgrade",

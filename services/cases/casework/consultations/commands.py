@@ -40,7 +40,7 @@ DEADLINE_EVENT: Final = "opinion-day"
 
 def may_ask(actor: Actor, case: Case) -> bool:
     """Return whether the actor works on this open case as an officer, and nobody else has it."""
-    is_here = states.OFFICER in roles.roles_of(actor, case) and actor.department == case.handled_by
+    is_here = states.OFFICER in roles.roles_of(actor, case) and actor.works_for(case.handled_by, case.region, case.item)
     is_officers = roles.is_staff(actor) and actor.program is None
     return is_here and is_officers and case.status in states.OPEN and case.assignee in (None, actor.hand)
 
@@ -128,7 +128,7 @@ def give(tx: Transaction, number: str, opinion: str, answer: object, name: str |
     assignable_officers.save_name(tx, name)
     case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), str(number)[:64])
     found = _find(tx, case, opinion)
-    if not _is_to(tx.actor, found) or (found.outcome is None and not is_for(tx.actor, case, found)):
+    if not _is_to(tx.actor, case, found) or (found.outcome is None and not is_for(tx.actor, case, found)):
         roles.require_visible(tx.actor, case)
         raise NotPermitted(GIVE)
     answer_text = _require_text(answer, "/answer")
@@ -159,13 +159,13 @@ def end(tx: Transaction, number: str, opinion: str) -> None:
 
 def is_for(actor: Actor, case: Case, opinion: Opinion) -> bool:
     """Return whether the actor can answer this open question."""
-    return _is_to(actor, opinion) and roles.is_adviser(actor, case)
+    return _is_to(actor, case, opinion) and roles.is_adviser(actor, case)
 
 
-def _is_to(actor: Actor, opinion: Opinion) -> bool:
+def _is_to(actor: Actor, case: Case, opinion: Opinion) -> bool:
     """Return whether this officer is asked, or is in the department that is."""
     is_officer = roles.is_staff(actor) and actor.has_role(states.OFFICER)
-    return is_officer and actor.department == opinion.department and opinion.officer in (None, actor.hand)
+    return is_officer and actor.works_for(opinion.department, case.region) and opinion.officer in (None, actor.hand)
 
 
 def may_end(actor: Actor, case: Case, opinion: Opinion) -> bool:

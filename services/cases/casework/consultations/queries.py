@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
+from chassis.domain.department_filter import department_values
 from chassis.domain.working_days import Calendar, add_days, day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
@@ -115,7 +116,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 def whose(tx: Transaction) -> dict[str, Any]:
     """Return the values of `store.FOR_ME`."""
     me = conflict_values(tx.actor)
-    return {"department": tx.actor.department or "", "area": area_of(tx.actor), **me}
+    return {**department_values(tx.actor), "area": area_of(tx.actor), **me}
 
 
 def _question_summary(opinion: Opinion) -> dict[str, Any]:

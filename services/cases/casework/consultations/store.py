@@ -11,6 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import in_department
 from services.cases.casework.consultations.domain import ENDED, Opinion
 from services.cases.core.authorization_sql import is_unrelated
 from services.cases.core.region_filter import in_area
@@ -40,10 +41,11 @@ _END_ALL = text(
 )
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
 FOR_ME: Final = f"""
-    opinion.department = :department AND opinion.ended_at IS NULL
+    opinion.department = ANY (CAST(:department_codes AS text[])) AND opinion.ended_at IS NULL
     AND (opinion.officer IS NULL OR opinion.officer = :me) AND EXISTS (
         SELECT FROM cases WHERE cases.number = opinion.number
             AND {is_unrelated()} AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
+            AND {in_department("opinion.department", "cases.region", "NULL")}
     )
 """
 """The SQL condition for the open questions that an officer can answer."""

@@ -32,6 +32,7 @@ def progress_view(
 ) -> dict[str, Any]:
     """Return the progress. `awaited` says who has to act next: `applicant`, `department`, or `nobody` after the end.
     `promised` is the deadline for the applicant."""
+    case = case.handed_over(catalogue.handovers.successors)
     entries = list(history)
     # a partner has the link to this page, too, and must not learn when its customer has rated
     unrated = [entry for entry in entries if not tells_opinion(entry.event)]
@@ -104,6 +105,7 @@ def status_view(
     that the office wrote for the applicant. `step` names the step that they have to confirm now, and `later_step` one
     that is still to come. Messages to staff are only sent while `assignee` or `handled_by` still has the case.
     """
+    case = case.handed_over(catalogue.handovers.successors)
     later = step_conditions.resolve(item.procedure, item.form, answers or {}).awaited_later(case.step, case.status)
     return {
         "status": case.status,

@@ -46,7 +46,7 @@ def list_for_case(tx: Transaction, case: Case, actions: Collection[str], reader:
     uses = domain.uses_now(actions)
     if not uses:
         return []
-    rows = store.list_fitting(tx.session, case.handled_by, case.item, uses)
+    rows = store.list_fitting(tx.session, case.handed_over(tx.places.successors).handled_by, case.item, uses)
     return _localized(rows, reader, case.language)
 
 

@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import backward_compatibility, change_events, imported_guide_store, store
+from services.cases.catalogue import backward_compatibility, change_events, handovers, imported_guide_store, store
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links, normalize
@@ -240,6 +240,9 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
     if versions := plan.versions:
         if plan.max_bulletins != 0:
             change_events.emit(session, [each.description for each in versions.values()], current, plan.max_bulletins)
+        if imported := {code: versions[code].description for code in plan.changed if code in plan.guides}:
+            previous = store.load_versions(session, [(code, current[code].version) for code in imported])
+            handovers.follow_import(session, previous, imported)
         store.add_versions(session, list(versions.values()), at)
         store.increment_revision(session)
     return Published(len(plan.new), len(plan.changed), len(plan.unchanged), list(versions))

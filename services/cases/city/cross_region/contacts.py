@@ -34,7 +34,7 @@ def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
     If a hall took the case for another region, the result is collected at that hall, because the paper documents go
     back there, unless it has closed since.
     """
-    found = contacts_of(places, case.department, case.region)
+    found = contacts_of(places, case.handed_over(places.successors).department, case.region)
     filed = places.halls.get(case.filed_hall or "")
     return found | {"halls": [_hall_view(filed)]} if filed and not filed.is_closed else found
 

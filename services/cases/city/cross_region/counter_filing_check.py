@@ -12,7 +12,8 @@ from services.cases.rules.workflow.case import Case
 
 def require_office(case: Case, places: Places) -> None:
     """Raise `InvalidInput` unless the department of the case has an office in the region of the case."""
-    if places.office(case.department, case.region) is None:
+    has_moved_away = case.handed_over(places.successors).department != case.department
+    if has_moved_away or places.office(case.department, case.region) is None:
         known = [f"{each.department} {each.region}" for each in places.offices]
         raise InvalidInput([Fault(pointer="/to", rule="enum", value=known)])
 

@@ -37,6 +37,9 @@ def issuer_of(
     own, that one decides in its own name.
     """
     is_own = department in (None, item.department)
+    if department and "authority" in item.description:
+        # a predecessor has issued in the name of the same authority
+        is_own = is_own or places.successors.current(department, region, item.code) == item.department
     code = item.authority if is_own else str(department)
     known = catalogue.authority_name(item) if is_own else catalogue.department_name(code)
     # the process that gets seals may have no directory, and would print the code

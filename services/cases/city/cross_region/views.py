@@ -31,7 +31,7 @@ def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Place
         trail = [entry for entry in history if entry["event"] == FILED] + trail
     return {
         "filed_hall": _party_view(case.filed_hall, places) if case.filed_hall else None,
-        "department": case.department,
+        "department": case.handed_over(places.successors).department,
         "region": case.region,
         "region_name": places.name_of(case.region),
         "papers": case.papers,
@@ -41,10 +41,12 @@ def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Place
 
 def offices_view(case: Case, places: Places) -> list[dict[str, Any]]:
     """Return the offices that a wrongly filed case may be transferred to."""
+    case = case.handed_over(places.successors)
     return [
         {"department": each.department, "region": each.region, "region_name": places.name_of(each.region)}
         for each in places.offices
         if (each.department, each.region) != (case.department, case.region)
+        and places.successors.current(each.department, each.region, case.item) == each.department
     ]
 
 

@@ -126,7 +126,7 @@ def _view(tx: Transaction, found: Duplicate, answers: list[str]) -> dict[str, An
     return {
         "answers": answers,
         "number": case.number,
-        "department": case.handled_by,
+        "department": case.handed_over(tx.places.successors).handled_by,
         "region": case.region,
         "may_open": may_open,
         "item_name": tx.catalogue.name_of(case.item) if may_open else None,

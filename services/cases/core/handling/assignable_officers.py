@@ -17,6 +17,7 @@ from sqlalchemy import text
 from chassis.db.database import after_commit
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
@@ -95,14 +96,11 @@ _COLLEAGUES = Prepared(
 )
 _IS_COLLEAGUE = text(f"SELECT is_system {_ASSIGNABLE} AND subject = :subject")
 _OFFICERS = text(f"SELECT subject, name, username {_ASSIGNABLE} AND NOT is_system")
-_OF_EACH_CASE = (
-    _ASSIGNABLE.replace(":department", "coalesce(cases.handler, cases.department)")
-    .replace(":region", "cases.region")
-    .replace(":number", "cases.number")
-)
+_OF_EACH_CASE = _ASSIGNABLE.replace(":region", "cases.region").replace(":number", "cases.number")
 _TAKERS = text(
     f"SELECT number, subject, is_system FROM cases, LATERAL (SELECT subject, is_system {_OF_EACH_CASE}) AS taker"  # noqa: S608
     " WHERE number = ANY (CAST(:numbers AS text[])) AND subject = ANY (CAST(:accounts AS text[]))"
+    f" AND {in_department('coalesce(handler, department)')}"
 )
 _NAMES = Prepared(
     "staff_names",
@@ -240,7 +238,7 @@ def list_colleagues(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     (`lists.next_case`).
     """
     values = {"sequence": case.sequence, "now": tx.now}
-    rows = _COLLEAGUES.execute(tx.session, _where(case, tx.now) | values)
+    rows = _COLLEAGUES.execute(tx.session, _where(tx, case) | values)
     return in_order({**row._mapping, "name": row.name or row.subject} for row in rows)
 
 
@@ -260,7 +258,7 @@ def assigned_to_colleague(tx: Transaction, change: Change) -> Change:
     """Return the change by which a case was assigned. Raise `InvalidInput` unless the assignee is an officer or a
     system of the department and region that handle the case."""
     case = change.case
-    found = tx.session.execute(_IS_COLLEAGUE, _where(case, tx.now) | {"subject": case.assignee or ""}).one_or_none()
+    found = tx.session.execute(_IS_COLLEAGUE, _where(tx, case) | {"subject": case.assignee or ""}).one_or_none()
     if found is None:
         raise InvalidInput([Fault(pointer="/to", rule="colleague", value=True)])
     return with_system(change) if found.is_system else change
@@ -287,19 +285,23 @@ def system_view(tx: Transaction, case: Case) -> SystemField:
 def list_takers(tx: Transaction, numbers: Collection[str], accounts: Collection[str]) -> dict[str, dict[str, bool]]:
     """Return `{number: {account: is_system}}`: for each case, those of the `accounts` to which it can be assigned.
 
-    These are officers and systems of the department and region that handle the case.
+    These are officers and systems of the actor's department, if it handles the case, in its region.
     """
     values = {"numbers": list(numbers), "accounts": list(accounts), "since": tx.now - ACTIVE_WITHIN}
     takers: dict[str, dict[str, bool]] = {number: {} for number in numbers}
-    for number, subject, is_system in tx.session.execute(_TAKERS, values):
+    for number, subject, is_system in tx.session.execute(_TAKERS, values | department_values(tx.actor)):
         takers[number][subject] = is_system
     return takers
 
 
-def _where(case: Case, now: datetime) -> dict[str, Any]:
+def _where(tx: Transaction, case: Case) -> dict[str, Any]:
     """Return the parameters for queries about officers to whom the case can be assigned.
 
     The applicant and their agents are left out of the result, because nobody may work on their own case.
     """
-    where = {"department": case.handled_by, "region": case.region, "number": case.number}
-    return where | {"since": now - ACTIVE_WITHIN}
+    where = {
+        "department": case.handed_over(tx.places.successors).handled_by,
+        "region": case.region,
+        "number": case.number,
+    }
+    return where | {"since": tx.now - ACTIVE_WITHIN}

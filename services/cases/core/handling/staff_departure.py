@@ -45,6 +45,25 @@ def release_cases(tx: Transaction, account: str) -> None:
             released += 1
 
 
+def release_moved(tx: Transaction) -> bool:
+    """Release some cases whose service has moved away from their assignee's department. Return whether there may be
+    more."""
+    successors = tx.places.successors
+    released = 0
+    for seen, department in store.list_assigned_of_items(tx.session, {move.item for move in successors.moves}):
+        has_moved = successors.current(department, seen.region, seen.item) != department
+        if not has_moved or department in successors.list_competent(seen.handled_by, seen.region, seen.item):
+            continue
+        case = store.try_lock_case(tx.session, seen.number)
+        if case is not None and case.sequence == seen.sequence:
+            item = tx.item(case.item, case.item_version)
+            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+            released += 1
+        if released == BATCH_SIZE:
+            return True
+    return False
+
+
 def release_own_cases(tx: Transaction) -> None:
     """Release the actor's cases that count as their own, because they represent the applicant. Only their token says
     so, so a colleague can assign such a case to them until their next request."""

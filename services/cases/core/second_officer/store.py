@@ -11,6 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.region_filter import area_of, in_area
@@ -82,7 +83,8 @@ _CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
 _LIST: Final = f"""
 SELECT {", ".join(f"request.{name}" for name in _NAMES if name != "id")}, CAST(request.id AS text) AS id, {_CASE}
 FROM second_officer_requests AS request JOIN cases ON cases.number = request.number
-WHERE request.department = :department AND request.ended_at IS NULL AND NOT {has_conflict()}%s
+WHERE {in_department("request.department", "request.region", "cases.item")}
+    AND request.ended_at IS NULL AND NOT {has_conflict()}%s
 ORDER BY request.asked_at, request.number LIMIT :most
 """  # noqa: S608
 _CONDITIONS: Final = {
@@ -136,7 +138,7 @@ def list_waiting(
 ) -> list[tuple[Request, Case]]:
     """List the open requests of a department with their cases, the oldest first."""
     area = area_of(officer)
-    values = conflict_values(officer) | {"department": officer.department or "", "most": limit}
+    values = conflict_values(officer) | department_values(officer) | {"most": limit}
     values |= {"area": area} if area else {}
     values |= {"asked_at": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)

@@ -11,6 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.department_filter import department_values, in_department
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.region_filter import area_of, in_area
@@ -76,7 +77,8 @@ _DROP_CHECK = text("DELETE FROM declaration_checks WHERE number = :number")
 _TO_CHECK = f"""
 SELECT k.due_on, {", ".join(f"c.{field.name}" for field in fields(Case))}
 FROM declaration_checks AS k JOIN cases AS c ON c.number = k.number
-WHERE k.department = :department AND k.outcome IS NULL AND NOT {has_conflict("c")}%s
+WHERE {in_department("k.department", "k.region", "c.item")}
+    AND k.outcome IS NULL AND NOT {has_conflict("c")}%s
 ORDER BY k.due_on, k.number LIMIT :most
 """  # noqa: S608
 _CONDITIONS: Final = {
@@ -175,7 +177,7 @@ def list_to_check(
 ) -> list[tuple[date, Case]]:
     """List cases with the deadline for their check, the earliest first."""
     area = area_of(officer)
-    values = conflict_values(officer) | {"department": officer.department or "", "most": limit}
+    values = conflict_values(officer) | department_values(officer) | {"most": limit}
     values |= {"area": area} if area else {}
     values |= {"due_on": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)

@@ -45,19 +45,22 @@ def is_source(tx: Transaction, evidence: Evidence) -> bool:
     Nobody answers about themselves, or with a conflict of interest. An officer of a region's hall answers only for
     cases of that region.
     """
-    if source_of(tx.actor) != (evidence.source_kind, evidence.source):
+    source = source_of(tx.actor)
+    is_asked = source == (evidence.source_kind, evidence.source)
+    may_inherit = bool(source and tx.actor.successors) and evidence.source_kind == domain.DEPARTMENT
+    if not (is_asked or may_inherit):
         return False
     if domain.is_shared(evidence) or not evidence.number:
         # the request was made for another part of the joint case, or for a draft, and only registers answer for drafts
         return False
-    if roles.is_api_client(tx.actor) and tx.actor.region is None:
+    if is_asked and roles.is_api_client(tx.actor) and tx.actor.region is None:
         return True
     case = cases.load_case(tx.session, evidence.number)
     if case is None or not roles.is_unrelated(tx.actor, case):
         return False
     if roles.is_of_other_township(tx.actor, case):
         return False
-    return tx.actor.region is None or is_competent(tx.actor, evidence.source, case.region)
+    return (is_asked and tx.actor.region is None) or is_competent(tx.actor, evidence.source, case.region)
 
 
 def allowed_to(tx: Transaction, evidence: Evidence) -> Allowed | None:

@@ -13,6 +13,7 @@ from sqlalchemy import Row, text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from chassis.domain.department_filter import find_competence, in_department
 from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.region_filter import area_of, in_area
@@ -109,9 +110,11 @@ _UNSEEN = text(
 _WAITING = text(
     f"""
     SELECT {_COLUMNS} FROM evidence
-    WHERE source_kind = :kind AND source = :source AND status IN ('asked', 'overdue') AND origin IS NULL
+    WHERE source_kind = :kind AND status IN ('asked', 'overdue') AND origin IS NULL
+        AND (source = :department OR CAST(:department_rules AS jsonb) IS NOT NULL AND source = ANY (:department_codes))
         AND EXISTS (
             SELECT FROM cases WHERE cases.number = evidence.number AND {in_area("cases.region")} AND {is_unrelated()}
+                AND {in_department("evidence.source", "cases.region", "NULL")}
         )
         AND (CAST(:after_due AS timestamptz) IS NULL OR (due_at, id) > (:after_due, CAST(:after_id AS uuid)))
     ORDER BY due_at, id LIMIT :most
@@ -275,7 +278,8 @@ def list_waiting(
     `after` is the `due_at` and the `id` of the last request on the previous page. The reader gets the cases of their
     area, except those that count as their own.
     """
-    values = conflict_values(reader) | {"kind": kind, "source": source, "area": area_of(reader), "most": limit}
+    values = conflict_values(reader) | {"kind": kind, "area": area_of(reader), "most": limit}
+    values |= find_competence(reader.successors, (source,)).values()
     values |= {"after_due": after[0] if after else None, "after_id": after[1] if after else None}
     return [Evidence(*row) for row in session.execute(_WAITING, values)]
 

@@ -105,6 +105,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
     period = validity.find_period(item, answers, decision_input.granted) if is_granted else validity.Period()
     decision_input = replace(decision_input, granted=period.add_to(decision_input.granted))
     serial, has_file = store.load_next(tx.session, case.number)
+    department = case.handed_over(tx.places.successors).department
     result = Result(
         id=str(uuid.uuid4()),
         number=case.number,
@@ -117,11 +118,11 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         item_version=case.item_version,
         # a department to which the case was delegated decides in the name of the competent one (Administrative
         # Licensing Law, article 24)
-        department=case.department,
+        department=department,
         issued_at=tx.now,
         issued_on=issued_on,
         valid_until=domain.first_end(issued_on, declared, decision_input.granted) if is_granted else None,
-        issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, case.department),
+        issuer_name=name_on_results(tx.places, tx.catalogue, item, case.region, department),
         file_sha256=result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None,
         company=company,
         valid_from=period.first,

@@ -82,7 +82,14 @@ def take_back_cases(tx: Transaction, system: str) -> dict[str, Any]:
 def continue_moving(tx: Transaction, due: Due) -> None:
     """Move the next cases, in the name of the officer who has begun this."""
     who = due.data["by"]
-    by = Actor(who["subject"], client="", roles=(OFFICER,), department=who["department"], region=who["region"])
+    by = Actor(
+        who["subject"],
+        client="",
+        roles=(OFFICER,),
+        department=who["department"],
+        region=who["region"],
+        successors=tx.places.successors,
+    )
     _move(tx.acting_as(by), due.key, due.data)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from chassis.domain.department_filter import department_values
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import area_of, is_competent
 from services.cases.catalogue.in_memory import ServiceItem
@@ -10,7 +11,7 @@ from services.cases.core.transaction import Transaction
 
 def scope_of(actor: Actor) -> dict[str, str | None]:
     """Return the department and the area of the officer, as the statements of `store` need them."""
-    return {"department": actor.department, "area": area_of(actor)}
+    return {**department_values(actor), "area": area_of(actor)}
 
 
 def own_items(tx: Transaction) -> list[ServiceItem]:

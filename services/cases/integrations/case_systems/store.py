@@ -8,12 +8,13 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import in_department
 from chassis.domain.region_filter import in_area
 from onehall.contracts.events import CaseAssigned, CaseReopened
 from services.cases.rules.workflow.states import OPEN
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
-_HAS: Final = f"assignee = subject AND status IN ({_OPEN}) AND coalesce(handler, cases.department) = :department"
+_HAS: Final = f"assignee = subject AND status IN ({_OPEN}) AND {in_department('coalesce(handler, cases.department)')}"
 # a system that serves all regions belongs to the officers of each hall, too
 _SYSTEMS: Final = text(
     f"SELECT subject, name, area, seen_at, (SELECT count(*) FROM cases WHERE {_HAS} AND {in_area()}) AS open"  # noqa: S608
@@ -36,7 +37,7 @@ _END: Final = text(
 )
 _HELD: Final = text(
     f"SELECT number FROM cases WHERE assignee = :system AND status IN ({_OPEN}) AND {in_area()}"  # noqa: S608
-    " AND coalesce(handler, department) = :department AND number > :after"
+    f" AND {in_department('coalesce(handler, department)')} AND number > :after"
     " AND (CAST(:since AS timestamptz) IS NULL OR NOT EXISTS ("
     "SELECT FROM system_choices AS chosen WHERE chosen.item = cases.item AND chosen.system = :system)"
     " AND NOT EXISTS (SELECT FROM case_history AS entry WHERE entry.number = cases.number AND entry.at >= :since"
@@ -45,7 +46,7 @@ _HELD: Final = text(
 )
 _FREE: Final = text(
     f"SELECT number FROM cases WHERE item = ANY (CAST(:items AS text[])) AND status IN ({_OPEN}) AND {in_area()}"  # noqa: S608
-    " AND assignee IS NULL AND handler IS NULL AND department = :department AND number > :after"
+    f" AND assignee IS NULL AND handler IS NULL AND {in_department()} AND number > :after"
     " ORDER BY number LIMIT :most"
 )
 

@@ -41,7 +41,11 @@ def load_own_materials(tx: Transaction) -> list[Material]:
     materials = load_materials(tx.session)
     if decides_for_city(tx.actor):
         return materials
-    return [material for material in materials if is_competent(tx.actor, material.department, material.region)]
+    return [
+        material
+        for material in materials
+        if is_competent(tx.actor, material.department, material.region, material.service.item)
+    ]
 
 
 def require_rows(tx: Transaction, ids: Sequence[str]) -> list[Row]:

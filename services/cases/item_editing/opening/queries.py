@@ -11,6 +11,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.department_filter import Competence
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
@@ -104,9 +105,9 @@ def _rows_with_drafts(tx: Transaction, q: str) -> list[DepartmentItem]:
     if not access.is_officer(tx.actor):
         raise NotPermitted("edit_items")
     rows = {row["code"]: row for row in list_states(tx.session, tx.catalogue, _find(tx, q))}
-    for draft in drafts.list_drafts(tx.session, tx.actor.department):
+    for draft in drafts.list_drafts(tx.session, Competence.of(tx.actor).codes):
         name, codes = name_of(draft.name), [code for code in draft.base_versions if code in rows]
-        region = next((each for each in draft.regions if is_competent(tx.actor, tx.actor.department, each)), None)
+        region = next((each for each in draft.regions if is_competent(tx.actor, draft.department, each)), None)
         if not draft.base_versions and region and _has(q, draft.code, name):
             codes = [draft.code]
             rows[draft.code] = DepartmentItem(

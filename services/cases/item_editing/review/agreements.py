@@ -76,4 +76,4 @@ def _awaited_of(tx: Transaction, draft: Draft) -> list[str]:
 
 def _own(tx: Transaction, codes: Iterable[str]) -> list[str]:
     items = (tx.catalogue.get(code) for code in codes if code in tx.catalogue)
-    return [each.code for each in items if is_competent(tx.actor, each.department, each.region)]
+    return [each.code for each in items if is_competent(tx.actor, each.department, each.region, each.code)]

@@ -51,7 +51,7 @@ def impact_of(tx: Transaction, before: Mapping[str, ServiceItem], after: Mapping
     values = {"codes": codes, "open": list(OPEN), "now": tx.now, "is_joint": is_joint}
     open_cases, begun_forms = tx.session.execute(_COUNTS, values).one()
     with_form = [code for code in codes if "form" in before[code].description and "form" in after[code].description]
-    own = [code for code in with_form if is_competent(tx.actor, before[code].department, before[code].region)]
+    own = [code for code in with_form if is_competent(tx.actor, before[code].department, before[code].region, code)]
     rows = tx.session.execute(_LAST, {"codes": own, "most": MAX_REPLAYED}).all()
     outcomes = Counter[str]()
     for row in sliced(rows):

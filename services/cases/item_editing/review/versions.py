@@ -86,4 +86,4 @@ def _own_item(tx: Transaction, draft: Draft, code: str) -> ServiceItem | None:
     """Return the published item of this code, or else the first of its service that is in the actor's region."""
     versions = drafts.load_published_versions(tx.session, [code, *draft.base_versions])
     items = (tx.item(each, versions[each]) for each in sorted(versions, key=lambda each: (each != code, each)))
-    return next((each for each in items if is_competent(tx.actor, each.department, each.region)), None)
+    return next((each for each in items if is_competent(tx.actor, each.department, each.region, each.code)), None)

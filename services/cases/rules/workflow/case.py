@@ -13,6 +13,7 @@ from onehall.contracts.authorization import Target
 from onehall.contracts.collection import Collection
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.events import CaseEvent
+from onehall.contracts.successors import Successors
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
 
 
@@ -156,6 +157,14 @@ class Case:
     def offices(self) -> tuple[tuple[str, str], ...]:
         """Return the competent and the handling department, each with the region."""
         return tuple((department, self.region) for department in dict.fromkeys((self.department, self.handled_by)))
+
+    def handed_over(self, successors: Successors) -> Case:
+        """Return the case with the departments that have it today. This is for reading, and is never saved."""
+        if not successors:
+            return self
+        department = successors.current(self.department, self.region, self.item)
+        handler = successors.current(self.handled_by, self.region, self.item)
+        return replace(self, department=department, handler=None if handler == department else handler)
 
     def event(self, event_class: type[CaseEvent], **facts: Any) -> CaseEvent:
         return event_class(

@@ -167,7 +167,9 @@ def _is_in_right_department(actor: Actor, case: Case, role: str, action: Action)
     """
     if role != OFFICER or action.at == EITHER:
         return True
-    return actor.department == case.handled_by and (action.at != COMPETENT or case.handler is None)
+    if action.at == COMPETENT and not actor.works_for(case.department, case.region, case.item):
+        return False
+    return actor.works_for(case.handled_by, case.region, case.item)
 
 
 def _always(case: Case, actor: Actor, procedure: Procedure) -> bool:

@@ -196,8 +196,10 @@ def is_adviser(actor: Actor, case: Case) -> bool:
         return False
     if is_of_other_township(actor, case):
         return False
-    department = str(actor.department)
-    return not {party_of(department), party_of(department, actor.subject)}.isdisjoint(case.advisers.split())
+    asked = (party.partition("/") for party in case.advisers.split())
+    return any(
+        actor.works_for(department, case.region) and account in ("", actor.subject) for department, _, account in asked
+    )
 
 
 def roles_for_actions(actor: Actor, case: Case) -> tuple[str, ...]:
@@ -218,13 +220,13 @@ def is_of_department(actor: Actor, case: Case) -> bool:
     """
     if is_of_other_township(actor, case):
         return False
-    return any(regions.is_competent(actor, each, case.region) for each in (case.department, case.handled_by))
+    return any(regions.is_competent(actor, each, case.region, case.item) for each in (case.department, case.handled_by))
 
 
 def is_competent(actor: Actor, case: Case) -> bool:
     """Return whether the actor is an officer of the department that decides the case, not only of one that handles
     it."""
-    return OFFICER in roles_of(actor, case) and actor.department == case.department
+    return OFFICER in roles_of(actor, case) and actor.works_for(case.department, case.region, case.item)
 
 
 def is_local(actor: Actor, case: Case) -> bool:

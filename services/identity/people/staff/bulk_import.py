@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import string
 import uuid
+from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass, field, replace
 
 from chassis.db.database import Session
+from onehall.contracts.city import PostCount
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.responses.staff_import import (
     MAX_ROWS,
@@ -121,7 +123,30 @@ def import_staff(
         "unchanged": unchanged,
         "missing": len(missing),
         "remaining": remaining,
+        "post_changes": _count_post_changes(plan.steps),
     }
+
+
+def _count_post_changes(steps: Sequence[_Step]) -> list[PostCount]:
+    changes = Counter[Post]()
+    for step in steps:
+        if step.known and (step.known.is_disabled or (step.person and set(_POST).isdisjoint(step.fields))):
+            continue
+        if step.known:
+            changes[step.known.post] -= 1
+        if step.person:
+            changes[step.person.post] += 1
+    return [
+        PostCount(
+            department=post.department,
+            hall=post.hall,
+            staff=count,
+            officers=count * ("officer" in post.roles),
+            clients=0,
+        )
+        for post, count in changes.items()
+        if count
+    ]
 
 
 def _load(session: Session, subjects: Collection[str] | None = None) -> list[Known]:

@@ -9,7 +9,7 @@ from typing import Any
 from chassis.db.database import Session
 from onehall.contracts import access
 from onehall.contracts.actors import STAFF_ROLES
-from onehall.contracts.city import InUse
+from onehall.contracts.city import InUse, PostCount
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.staff_import import SHEET_ROLES, ListedStaff
 from onehall.contracts.responses.staff_invitations import InvitedCount
@@ -87,7 +87,15 @@ def in_use(session: Session) -> InUse:
     return {
         "departments": sorted({row.department for row in rows if row.department}),
         "halls": sorted({row.hall for row in rows if row.hall}),
+        "posts": store.count_posts(session),
     }
+
+
+def get_post_counts(tx: Transaction) -> list[PostCount]:
+    """Raise `NotPermitted` unless the caller is a machine client that may read contacts."""
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_post_counts")
+    return store.count_posts(tx.session)
 
 
 def list_working(tx: Transaction, role: str, department: str | None) -> list[dict[str, str | None]]:

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Boolean, Row, func, literal_column, or_, select, text
+from sqlalchemy import Boolean, Row, func, literal, literal_column, or_, select, text
 
 from chassis.db.database import Session
+from onehall.contracts.city import PostCount
 from services.identity.core import tables
 from services.identity.core.accounts.roles import CLERK, OFFICER, OFFICER_ONLY_ROLES, Post
 from services.identity.core.store import IS_INVITED, IS_OPEN
@@ -119,6 +120,20 @@ def list_in_use(session: Session) -> list[Row[Any]]:
     """Return each pair of `department` and `hall` that a member of staff or a client has, also a disabled one."""
     staff = select(_ACCOUNT.department, _ACCOUNT.hall).where(_IS_LISTED, _ACCOUNT.closed_at.is_(None))
     return list(session.execute(staff.union(select(tables.clients.c.department, tables.clients.c.hall))))
+
+
+def count_posts(session: Session) -> list[PostCount]:
+    """Count the staff, and in further rows the clients, of each department and hall."""
+    is_officer = _ACCOUNT.roles.contains([OFFICER]) & ~_ACCOUNT.paused_roles.contains([OFFICER])
+    client = tables.clients.c
+    staff = select(_ACCOUNT.department, _ACCOUNT.hall, func.count(), func.count().filter(is_officer), literal(0))
+    staff = staff.where(_IS_LISTED, *IS_OPEN).group_by(_ACCOUNT.department, _ACCOUNT.hall)
+    clients = select(client.department, client.hall, literal(0), literal(0), func.count())
+    clients = clients.where(~client.is_disabled).group_by(client.department, client.hall)
+    return [
+        PostCount(department=row[0], hall=row[1], staff=row[2], officers=row[3], clients=row[4])
+        for row in session.execute(staff.union_all(clients))
+    ]
 
 
 def list_officer_posts(session: Session) -> list[Row[Any]]:

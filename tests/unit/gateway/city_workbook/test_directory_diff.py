@@ -230,3 +230,14 @@ def test_every_rule_and_field_has_a_text():
     fields = {*get_args(StaffField), *(column.key for sheet in layout.LAYOUTS for column in sheet.columns)}
     keys = {*(f"workbook.rule-{each}" for each in rules), *(f"workbook.field-{each}" for each in fields)}
     assert keys - CATALOGUES["en"].keys == set()
+
+
+def test_a_successor_may_come_in_a_later_row_and_ends_when_the_office_reopens(city):
+    header = ["部门名称", "所在区划", "状态", "承接部门"]
+    plan = plan_of(workbook(部门=[header, ["民政局", "330102", "停用", "社会事务局"], ["社会事务局", "330102"]]), city)
+    closed, new = plan["put"]["offices"]
+    assert (plan["errors"], closed["successor"]) == ([], new["department"])
+    city["offices"][0] = closed
+    city["departments"] += plan["put"]["departments"]
+    (reopened,) = plan_of(workbook(部门=[header, ["民政局", "330102", "正常", "社会事务局"]]), city)["put"]["offices"]
+    assert "successor" not in reopened

@@ -64,3 +64,11 @@ def test_the_last_decision_says_whose_case_it_was_without_a_name_in_the_url() ->
     for url in (there, "/work?did=accept&before=OH-1"):
         assert "Accepted · <strong>陈**</strong> · <a" in gateway.get(url, headers=ENGLISH).text
     assert "Accepted · <a" in gateway.get("/work?did=accept&before=OH-7", headers=ENGLISH).text
+
+
+def test_a_case_that_was_given_away_is_confirmed_on_the_worklist_without_a_link() -> None:
+    _, gateway = with_worklist([])
+    for action in ("transfer", "hand_back"):
+        there = gateway.post(SENT_TO, data={"action": action, "_version": "1", "note": "-"}).headers["location"]
+        assert there == f"/work?did={action}&before=OH-1"
+        assert ' · <span class="oh-number">OH-1</span>' in gateway.get(there).text

@@ -260,3 +260,27 @@ def test_the_services_of_a_line_are_chosen_by_name_and_stay_when_the_line_is_sav
     assert re.search(r'value="dog-licence" checked>\s*<label[^>]*>养犬登记', operator.get(f"{path}/A"))
     assert '<input type="hidden" name="items" value="dog-licence">' in operator.get(f"{path}/A?find=cats")
     assert len(operator.rpc.of("cases.get_names")) == named + 1
+
+
+def test_closing_shows_what_depends_on_the_entry_and_saves_only_when_confirmed(operator: Operator) -> None:
+    operator.directory["departments"].append({"code": "ageing", "name": {"zh-Hans": "老龄局"}})
+    usage = {
+        "kind": "departments",
+        "code": "ageing",
+        "name": {"zh-Hans": "老龄局"},
+        "successor_name": {"zh-Hans": "民政局"},
+        "services": 2,
+        "cases": 1200,
+        "staff": 3,
+        "clients": None,
+        "bookings": 0,
+    }
+    operator.rpc.answers["cases.change_directory"] = lambda *sent: operator._change(*sent) | {"usage": [usage]}
+    asked = operator.post("departments/ageing/close", {"successor": "civil-affairs"}).text
+    assert "已开通事项 2、在办件 1,200、工作人员 3。" in asked
+    assert 'name="successor" value="civil-affairs"' in asked
+    assert operator.revision == 1
+    operator.post("departments/ageing/close", {"successor": "civil-affairs", "sure": "yes"})
+    assert "由民政局承接" in operator.get("departments")
+    operator.post("departments/ageing/reopen")
+    assert "successor" not in operator.last("departments")

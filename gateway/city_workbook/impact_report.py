@@ -1,0 +1,54 @@
+"""Puts into words what depends on the entries that a change closes, for the workbook, the pages and the commands."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+from onehall.contracts.city import ChangeResult, Directory, Usage
+
+_COUNTED: Final = ("services", "cases", "staff", "clients", "bookings")
+
+
+def list_counts(usage: Mapping[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+    """Return the label and the number of each kind of thing that is known to depend on an entry."""
+    return [(translate(f"usage.count-{name}"), f"{usage[name]:,}") for name in _COUNTED if usage[name]]
+
+
+def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Directory) -> list[tuple[str, str]]:
+    """Return each entry's name with what follows for it. The `directories` have the names."""
+    names = {
+        entry["code"]: translate.pick(entry["name"])
+        for directory in directories
+        for entry in (*directory["regions"], *directory["departments"])
+    }
+
+    def name_office(department: str, region: str) -> str:
+        return f"{names.get(department, department)} · {names.get(region, region)}"
+
+    found = []
+    for usage in result.get("usage", ()):
+        name = (
+            name_office(*usage["code"].rsplit(".", 1)) if usage["kind"] == "offices" else translate.pick(usage["name"])
+        )
+        if sentences := _describe_usage(usage, translate):
+            found.append((name, " ".join(sentences)))
+    for office in result.get("unstaffed", ()):
+        text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
+        found.append((name_office(office["department"], office["region"]), text))
+    return found
+
+
+def _describe_usage(usage: Usage, translate: Catalogue) -> list[str]:
+    sentences = []
+    if counts := list_counts(usage, translate):
+        separator = ", " if translate.language == "en" else "、"
+        sentences.append(translate("usage.depends", counts=separator.join(map(" ".join, counts))))
+    if usage["successor_name"]:
+        sentences.append(translate("usage.taken-over", successor=translate.pick(usage["successor_name"])))
+        if usage["staff"] or usage["clients"]:
+            sentences.append(translate("usage.staff-stay"))
+    elif usage["kind"] in ("departments", "offices"):
+        sentences.append(translate("usage.no-successor"))
+    return sentences
