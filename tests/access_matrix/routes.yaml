@@ -525,6 +525,9 @@ open:
   - GET /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}/{change}
+  - GET /operator/imports/{upload}
+  - POST /operator/imports/{upload}
+  - GET /operator/imports/{upload}/changes.xlsx
   - GET /operator/texts/{event}
   - POST /operator/texts/{event}
 

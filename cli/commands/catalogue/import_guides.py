@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
@@ -10,26 +11,25 @@ import click
 
 from chassis.util.spreadsheets import table_reader
 from cli.commands.catalogue.import_report import ImportPrinter, summary_of, translate
-from cli.common import city_context
+from cli.commands.catalogue.import_run import CheckedList, check_list
 from cli.common.catalogue_messages import refuse
 from cli.common.i18n import current_language
-from cli.common.identity_context import note_change
+from cli.common.identity_context import operator_actor
 from cli.common.key_value_options import pairs
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
-from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import BrokenList, Report
-from services.cases.catalogue.errors import BrokenCatalogue
-from services.cases.catalogue.source import publishing
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
 @click.command("import")
 @click.argument("file", type=_FILE, nargs=-1, required=True)
-@click.option("--dry-run", "is_dry", is_flag=True, help="Show how each column and word is read, and change nothing.")
+@click.option(
+    "--dry-run", "is_dry", is_flag=True, help="Show how the list is read and what differs, and change nothing."
+)
 @click.option("--columns", type=_FILE, help="A file that explains other headings, words and codes.")
 @click.option(
     "--set",
@@ -39,7 +39,23 @@ _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
     metavar="COLUMN=VALUE",
     help="A value that the list lacks, such as region=长春市, department=人社局, statutory_days=20 or day_unit=工作日.",
 )
-def import_list(file: tuple[Path, ...], is_dry: bool, columns: Path | None, always: dict[str, str]) -> None:
+@click.option(
+    "--changes", type=click.Path(dir_okay=False, path_type=Path), help="Write every difference to this .xlsx workbook."
+)
+@click.option(
+    "--withdraw-missing",
+    "withdraws",
+    is_flag=True,
+    help="Withdraw imported, unedited services that the list cancels, or lacks for its departments and regions.",
+)
+def import_list(
+    file: tuple[Path, ...],
+    is_dry: bool,
+    columns: Path | None,
+    always: dict[str, str],
+    changes: Path | None,
+    withdraws: bool,
+) -> None:
     """Import an official list of services with their guides.
 
     The files are Excel or WPS workbooks, or text with separators: with a row for each service or material, or as the
@@ -52,6 +68,8 @@ def import_list(file: tuple[Path, ...], is_dry: bool, columns: Path | None, alwa
     """
     database, report = cases_database(), Report(translate)
     printer, names = ImportPrinter(report, is_dry=is_dry), ", ".join(each.name for each in file)
+    if changes and (changes.suffix.lower() != ".xlsx" or changes.resolve() in map(Path.resolve, file)):
+        raise click.BadParameter(report.text("name an .xlsx file that is not the list"), param_hint="--changes")
     try:
         mapping = read_mapping(columns, always, report)
         with Progress(report.text("reading {files}", files=names)) as progress:
@@ -59,34 +77,38 @@ def import_list(file: tuple[Path, ...], is_dry: bool, columns: Path | None, alwa
             def show(done: int, count: int) -> None:
                 progress.text = report.text("checking service {done:,} of {count:,}", done=done, count=count)
 
-            catalogue = cache.published(database)
-            published = {item.code: item.description for item in catalogue.all()}
-            directory, is_declared = city_context.read_directory(None)
-            read = ListReader(mapping, report, directory if is_declared else None).read(
-                _contents(file), published.values()
-            )
-            plan = publishing.plan_import(database, read.sources, show)
-            if not is_dry:
-                progress.text = report.text("saving {count:,} services", count=len(plan.versions))
-                with database.transaction() as session:
-                    done = publishing.apply(session, plan, datetime.now(UTC))
-                    if done.codes:
-                        note_change(
-                            session, "item", file[0].name, f"imported: {done.new:,} new, {done.changed:,} changed"
-                        )
+            checked = check_list(database, cache.published(database), _contents(file), mapping, report, show)
     except BrokenList as broken:
         printer.print_readings()
         refuse(printer.grouped(broken.errors))
-    except BrokenCatalogue as broken:
-        refuse(f"{read.lines.get(each.item, names)}: {each.text_in(current_language())}" for each in broken.errors)
-    else:
-        printer.print_readings()
-        if is_declared or is_dry:
-            # until a city declares its directory, its departments are those of its items
-            known = directory if is_declared else city_context.read_directory(catalogue)[0]
-            printer.print_new_entries(read.sources, known, is_declared=is_declared)
-        printer.print_outcome(read, plan, published)
-        progress.end_log(summary_of(plan))
+    printer.print_readings()
+    printer.print_differences(checked, withdraws=withdraws)
+    if changes:
+        _write_changes(changes, checked)
+    now = datetime.now(UTC)
+    if not is_dry:
+        saving = report.text("saving {count:,} services", count=len(checked.plan.versions))
+        try:
+            with Progress(saving), database.transaction() as session:
+                withdrawn = checked.save(session, file[0].name, operator_actor().subject, now, withdraws=withdraws)
+        except BrokenList as broken:
+            refuse(printer.grouped(broken.errors))
+        if withdraws:
+            click.echo(report.text("{count:,} services were withdrawn.", count=withdrawn), err=True)
+    printer.print_notes(checked)
+    printer.print_outcome(checked.read, checked.plan, now)
+    progress.end_log(summary_of(checked.plan))
+
+
+def _write_changes(path: Path, checked: CheckedList) -> None:
+    # imported here, because the other commands would wait for the pages' texts
+    from gateway.exports.import_differences import write_workbook
+    from gateway.i18n import CATALOGUES
+
+    try:
+        path.write_bytes(asyncio.run(write_workbook(checked.worded, CATALOGUES[current_language()])))
+    except OSError as error:
+        raise click.FileError(str(path), error.strerror) from error
 
 
 def _contents(paths: Sequence[Path]) -> Iterator[tuple[str, bytes]]:

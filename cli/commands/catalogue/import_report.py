@@ -7,14 +7,16 @@ its whole report there.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from datetime import datetime
 from functools import cache
 from typing import Final
 
 import click
 
 from chassis.util.chinese_scripts import to_traditional
-from cli.common import i18n
+from cli.commands.catalogue.import_run import CheckedList
+from cli.common import city_context, i18n
 from onehall.contracts.city import Directory
 from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue.data_import.columns import label_of
@@ -22,6 +24,7 @@ from services.cases.catalogue.data_import.importer import ReadList
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import Description, Source, missing_to_open
+from services.cases.item_editing.importing.differences import GONE
 
 _MAX_LINES: Final = 5
 _MAX_WARNINGS: Final = 50
@@ -100,8 +103,48 @@ class ImportPrinter:
                 " name, merge the two after the import with `onehall city merge CODE --into DEPARTMENT`."
             )
 
-    def print_outcome(self, read: ReadList, plan: publishing.Plan, before: Mapping[str, Description]) -> None:
-        report, skipped = self._report, plan.skipped
+    def print_differences(self, checked: CheckedList, *, withdraws: bool) -> None:
+        """Name each service that differs. Of the new ones, which may be thousands, a dry run names the first."""
+        counts = Counter(difference.kind for difference in checked.differences)
+        if not self._is_dry and counts.keys() <= {"new"}:
+            return
+        # imported here, because the other commands would wait for the pages' texts
+        from gateway.i18n import CATALOGUES
+
+        words = CATALOGUES[i18n.current_language()]
+        unnamed = max(0, counts["new"] - _MAX_WARNINGS)
+        for service in checked.worded[: len(checked.worded) - unnamed]:
+            facts = [service["code"], service["department"], service["region"]]
+            if service["is_open"]:
+                facts.append(words("opening-tab.open"))
+            lines = [f"{words.word('import-kind', service['kind'])}: {service['name']} ({', '.join(facts)})"]
+            for change in service["changes"]:
+                text = " → ".join(filter(None, (change["before"], change["after"])))
+                if not (change["before"] and change["after"]):
+                    text = f"{words('review.added' if change['after'] else 'review.removed')} {text}"
+                lines.append(f"    {change['label']}: {' '.join(text.split())}")
+            click.echo("\n".join(lines), err=not self._is_dry)
+        if unnamed:
+            self._echo("... and {count:,} more new services; --changes FILE.xlsx lists all", count=unnamed)
+        gone = sum(counts[kind] for kind in GONE)
+        if gone and not withdraws:
+            self._echo(
+                "{count:,} services are gone, but stay published; --withdraw-missing withdraws them.", count=gone
+            )
+        elif gone and self._is_dry:
+            self._echo("{count:,} services would be withdrawn.", count=gone)
+
+    def print_notes(self, checked: CheckedList) -> None:
+        """Print what the directory lacks, the skipped rows and the warnings."""
+        report = self._report
+        read = checked.read
+        skipped = checked.plan.skipped
+        before = {item.code: item.description for item in checked.catalogue.all()}
+        directory, is_declared = city_context.read_directory(None)
+        if is_declared or self._is_dry:
+            # until a city declares its directory, its departments are those of its items
+            known = directory if is_declared else city_context.read_directory(checked.catalogue)[0]
+            self.print_new_entries(read.sources, known, is_declared=is_declared)
         for code, reason in skipped.items():
             if reason == publishing.MISSING_LIMIT:
                 report.skip(
@@ -113,11 +156,16 @@ class ImportPrinter:
         sources = [each for each in read.sources if each["code"] not in skipped]
         for source in sources:
             self._warn_of_gaps(read.lines[source["code"]], source, before.get(source["code"], {}))
-        closed = (each for each in sources if not before.get(each["code"], {}).get("online"))
-        ready = sum("documents" in each and not missing_to_open(each) for each in closed)
         for line, reason in sorted(report.skipped):
             click.echo(f"{line}: skipped: {reason}")
         self._warn([self._at_lines(text, lines) for text, lines in report.warnings.items()])
+
+    def print_outcome(self, read: ReadList, plan: publishing.Plan, saved_at: datetime) -> None:
+        skipped = plan.skipped
+        sources = [source for source in read.sources if source["code"] not in skipped]
+        # a service that was here before may be closed on purpose
+        new = [source for source in sources if source["code"] not in plan.current]
+        ready = sum("documents" in source and not missing_to_open(source) for source in new)
         self._echo(
             "{count:,} services: {new:,} new, {changed:,} changed; {bare:,} without materials,"
             " {unlimited:,} without a time limit.",
@@ -134,8 +182,9 @@ class ImportPrinter:
             )
         elif ready:
             self._echo(
-                "Next, open {count:,} services for filing: `onehall catalogue open --all`, or"
-                " `--department CODE`. Each department needs an officer.",
+                "Next, open {count:,} services for filing: `onehall catalogue open --all --new-since {since}`."
+                " Add --dry-run to see first what is doubtful. Each department needs an officer.",
+                since=saved_at.astimezone().isoformat(timespec="seconds"),
                 count=ready,
             )
         click.echo(summary_of(plan))

@@ -40,6 +40,7 @@ _WORK: Final = (
     ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
     ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),
     ({"operator"}, Link("platform", "/operator/city", "city.title", "map-pin")),
+    ({"operator"}, Link("platform", "/operator/imports", "guide-import.title", "upload")),
     ({"operator"}, Link("platform", "/department/document-links", "links.title", "certificate")),
     ({"operator"}, Link("platform", "/operator/texts", "texts.title", "send")),
     ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),

@@ -261,6 +261,8 @@ def file_of(
         file["choices"]["transfer"] = offices_view(case, tx.places)
     if item.handling == "visit":
         _hide_approval_before_visit(file, case, item.procedure)
+        # the office may have moved since the filing
+        file["item"]["guide"] = tx.catalogue.get(case.item).description.get("guide", {})
     return file
 
 

@@ -77,11 +77,15 @@ def require_upgraded(session: Session, descriptions: Iterable[Description]) -> N
 
 
 def as_importable(session: Session, guides: Sequence[dict[str, Any]]) -> Sequence[dict[str, Any]]:
-    # Version skew with 0.5: imports go on during an upgrade, so they leave out the key that would be refused.
+    # Version skew with 0.5: imports go on during an upgrade, so they leave out the keys that would be refused.
     if feature_gates.is_finished(session, "0.6.0"):
         return guides
     guides = deepcopy(guides)
     for guide in guides:
+        guide.pop("handling", None)
+        guide.pop("agents", None)
+        if guide.get("guide", {}).pop("audience", None) and not guide["guide"]:
+            del guide["guide"]
         for document in guide.get("documents", {}).values():
             if isinstance(document, dict):
                 document.pop("may_be_absent", None)

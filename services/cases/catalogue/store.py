@@ -49,6 +49,7 @@ _NEWEST_SOURCE = text(
 _OLDEST_FIRST = text(
     "SELECT code FROM item_versions WHERE code = ANY(:codes) GROUP BY code ORDER BY min(published_at), code"
 )
+_EVER_IMPORTED = text("SELECT DISTINCT code FROM item_versions WHERE code = ANY(:codes) AND origin = 'import'")
 _NEW_SINCE = text(
     "SELECT code FROM item_versions GROUP BY code"
     " HAVING min(published_at) >= :since AND NOT bool_or(content -> 'online' = 'true')"
@@ -144,6 +145,10 @@ def list_systems(session: Session) -> dict[str, ChosenSystem]:
 def list_clients(session: Session, codes: Iterable[str], now: datetime) -> dict[str, list[str]]:
     """Return the names of the departments' systems and of the partners that use these items, by item."""
     return {row.item: sorted(row.clients) for row in session.execute(_CLIENTS, {"codes": list(codes), "now": now})}
+
+
+def list_ever_imported(session: Session, codes: Iterable[str]) -> set[str]:
+    return set(session.execute(_EVER_IMPORTED, {"codes": list(codes)}).scalars())
 
 
 def list_new_since(session: Session, since: datetime) -> set[str]:

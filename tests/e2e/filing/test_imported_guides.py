@@ -176,3 +176,19 @@ def test_at_a_kiosk(browser, base, people, person, paper):
     events = history(people, number, person.username)
     assert events[0] == ("case.submitted", "kiosk", "citizen")
     assert "case.delivered" not in [event for event, *_ in events]
+
+
+def test_an_operator_uploads_a_list_and_its_blanks(base):
+    guides = "实施编码,事项名称,行政区划代码\nTEST-BEEHIVE,蜂箱登记,511602\n".encode()
+    with browsing(base, "operator") as operator:
+        broken = operator.post("/operator/imports", files={"files": ("list.xlsx", b"PK\x03\x04")})
+        assert translate("guide-import.unreadable") in text_of(broken)
+        sent = operator.post("/operator/imports", data={"department": "民政局"}, files={"files": ("list.csv", guides)})
+        wait_until("the list is checked", lambda: "Refresh" not in operator.get(sent.url).headers)
+        preview = text_of(operator.get(sent.url))
+        assert "蜂箱登记" in preview
+        assert NAME in preview, "the list lacks it"
+
+        blank = {"files": (f"{MATERIALS[0]}.pdf", PDF)}
+        assert f"added to: {NAME}" in text_of(operator.post("/department/blank-forms", files=blank))
+        assert translate("bulk-blanks.kept") in text_of(operator.post("/department/blank-forms", files=blank))

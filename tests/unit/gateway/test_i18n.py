@@ -70,7 +70,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
-    *("handling.", "item-handling.", "opening-doubt."),
+    *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
     *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",
     "queue.fault-",

@@ -77,12 +77,14 @@ class _TextLoader(yaml_files.StrictLoader):
     yaml_implicit_resolvers: dict[Any, Any] = {}  # noqa: RUF012 - PyYAML's own attribute
 
 
-def read_mapping(path: Path | None, always: Mapping[str, str], report: Report) -> ColumnMapping:
+def read_mapping(
+    path: Path | None, always: Mapping[str, str], report: Report, content: bytes | None = None
+) -> ColumnMapping:
     """Read the file of `--columns`, and add the values of `--set`. Raise `BrokenList`."""
     line = Line(path.name if path else "", 0)
     parts: Any = {}
     try:
-        parts = yaml_files.read(path, _TextLoader) if path else {}
+        parts = yaml_files.read(path, _TextLoader, content) if path else {}
     except ValueError as error:
         report.errors.append((line, str(error)))
     if not isinstance(parts, dict) or not all(

@@ -33,6 +33,7 @@ class GuideCollector:
     def __init__(self, words: Words) -> None:
         self._words, self._mapping, self._report = words, words.mapping, words.report
         self._guides: dict[tuple[object, ...], Guide] = {}
+        self.cancelled: list[Guide] = []
         self._index: dict[tuple[str, str], dict[int, Guide]] = defaultdict(dict)
 
     def collect(self, files: Sequence[Sequence[Table]]) -> list[Guide]:
@@ -172,6 +173,8 @@ class GuideCollector:
         for key, guide in self._guides.items():
             if not guide.is_current:
                 self._report.skip(guide.head.line, "it is suspended or cancelled; if it is published here, withdraw it")
+                self.cancelled.append(guide)
+                self._complete(guide)
             elif newest[key[:-2]] is not guide:
                 self._report.skip(guide.head.line, "the list has a higher version of it")
             else:

@@ -14,8 +14,8 @@ _SCOPES: Final = ("none", "city", "province", "nation")
 _WHOLE_CITY: Final = {"zh-Hans": "全市都可以办", "en": "Anywhere in the city"}
 _VISITS: Final = re.compile("(?:最多跑?|跑)?([0-9]{1,2}|[零一二两三四五])(?:次|趟|跑动)?")
 _PERSONAL_ACT: Final = re.compile("(?:结婚|离婚|复婚|婚姻|收养.{0,12})登记|(?:考试|面试)$")
-_IDENTITY_DOCUMENT: Final = re.compile("身份证(?![明件号])|护照")
-"""A guardian applies for that of a child, so agents stay allowed."""
+_IDENTITY_DOCUMENT: Final = re.compile("[结离]婚证|身份证(?![明件号])|护照")
+"""Others may apply for these, such as a child's guardian, so agents stay allowed."""
 _PAPERWORK: Final = re.compile("预约|查询|查档|档案|咨询|进度|挂失|招领|证明|补贴|信息|备案|报名|核查|缴费|免予|免于")
 
 

@@ -6,7 +6,7 @@ What identifies a service must be right in every row, or nothing is imported. Th
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
@@ -20,9 +20,10 @@ from services.cases.catalogue.data_import.columns import ColumnMapping, labels
 from services.cases.catalogue.data_import.guide_mapping import GuideContents
 from services.cases.catalogue.data_import.guide_rows import Guide, GuideCollector, tables_by_material
 from services.cases.catalogue.data_import.item_codes import assign_codes, assign_services
+from services.cases.catalogue.data_import.moved_services import recognise_moved
 from services.cases.catalogue.data_import.region_names import RegionNames
 from services.cases.catalogue.data_import.report import Line, Report
-from services.cases.catalogue.data_import.sheet_reader import Row, TableReader
+from services.cases.catalogue.data_import.sheet_reader import Content, Row, TableReader
 from services.cases.catalogue.directory_checks import Departments
 from services.cases.catalogue.source.compiler import Description, Source
 
@@ -32,11 +33,12 @@ _CODE: Final = re.compile("[A-Za-z0-9][A-Za-z0-9-]{1,63}")
 
 @dataclass(frozen=True, slots=True)
 class ReadList:
-    """`lines` has the first line of each source, by its code."""
+    """`lines` has the first line of each source, by its code. `cancelled` are the codes of published items."""
 
     sources: list[Source]
     lines: dict[str, Line]
     report: Report
+    cancelled: set[str]
 
 
 class ListReader:
@@ -45,19 +47,22 @@ class ListReader:
     ) -> None:
         self._report = report or Report()
         self._words = Words(mapping or ColumnMapping(), self._report)
+        self._directory = directory
         self._regions = RegionNames(directory["regions"] if directory else ())
         self._departments = Departments(directory) if directory else None
         self._department = cache(self._find_department)
 
-    def read(self, files: Iterable[tuple[str, bytes]], published: Iterable[Description] = ()) -> ReadList:
+    def read(self, files: Iterable[tuple[str, Content]], published: Iterable[Description] = ()) -> ReadList:
         """Read the files, each with its name, as one list. Raise `BrokenList` with all errors."""
         reader = TableReader(self._words.mapping, self._report)
-        guides = GuideCollector(self._words).collect([reader.read(name, content) for name, content in files])
+        collector = GuideCollector(self._words)
+        guides = collector.collect([reader.read(name, content) for name, content in files])
         by_material = tables_by_material(guides)
         listed = [(guide.head, source) for guide in guides if (source := self._source(guide, by_material))]
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
+        recognise_moved(listed, by_code, self._report)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:
@@ -67,7 +72,15 @@ class ListReader:
         self._report.require_no_errors()
         sources = [source for _, source in listed]
         assign_services(sources, by_code)
-        return ReadList(sources, lines, self._report)
+        unlisted = {code: item for code, item in by_code.items() if code not in lines}
+        return ReadList(sources, lines, self._report, self._find_cancelled(collector.cancelled, unlisted))
+
+    def _find_cancelled(self, guides: list[Guide], unlisted: Mapping[str, Description]) -> set[str]:
+        # a reader with its own report, because an error in a cancelled row must not refuse the list
+        reader = ListReader(self._words.mapping, directory=self._directory)
+        listed = [(guide.head, source) for guide in guides if (source := reader._source(guide, set()))]
+        assign_codes(listed, unlisted)
+        return {source["code"] for _, source in listed} & unlisted.keys()
 
     def _source(self, guide: Guide, by_material: set[str]) -> Source | None:
         head, errors = guide.head, len(self._report.errors)

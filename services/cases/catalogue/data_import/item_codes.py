@@ -13,17 +13,17 @@ from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.source.compiler import Description, Source
 
 
-class _Names(NamedTuple):
+class Names(NamedTuple):
     name: str
     main_item: str
     department: str
     region: str
 
 
-def _names_of(item: Mapping[str, Any]) -> _Names:
+def names_of(item: Mapping[str, Any]) -> Names:
     texts = (item["name"], item.get("main_item", item["name"]))
     name, main_item = (word(each if isinstance(each, str) else each["zh-Hans"]) for each in texts)
-    return _Names(name, main_item, item["department"], item["region"])
+    return Names(name, main_item, item["department"], item["region"])
 
 
 def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description]) -> None:
@@ -52,7 +52,7 @@ class _EarlierItems:
     def __init__(self, unclaimed: Mapping[str, Description]) -> None:
         self._items = unclaimed
         self._official = {each["official_code"]: code for code, each in unclaimed.items() if "official_code" in each}
-        self._named = {_names_of(each): code for code, each in sorted(unclaimed.items())}
+        self._named = {names_of(each): code for code, each in sorted(unclaimed.items())}
         self._numbered = {
             (bare_number(code), each["department"], each["region"]): code for code, each in unclaimed.items()
         }
@@ -62,7 +62,7 @@ class _EarlierItems:
 
     def by_names(self, head: Row, source: Source) -> str | None:
         """Only one of the two lists had codes, or a service has got variants."""
-        code = self._named.get(_names_of(source), "")
+        code = self._named.get(names_of(source), "")
         is_made = code.startswith(f"g{source['region']}-") and "official_code" not in self._items[code]
         return code if is_made or (head["item_code"] or head["variant_code"]) in ("", code) else None
 
@@ -95,9 +95,9 @@ def assign_services(sources: Sequence[Source], published: Mapping[str, Descripti
     the department tell these services apart, or at last the code. Items of earlier lists keep their keys."""
     in_list = {source["code"] for source in sources}
     earlier = [each for code, each in sorted(published.items()) if code not in in_list and "service" in each]
-    namesakes: dict[str, list[tuple[_Names, dict[str, Any]]]] = defaultdict(list)
+    namesakes: dict[str, list[tuple[Names, dict[str, Any]]]] = defaultdict(list)
     for each in (*earlier, *sorted(sources, key=lambda source: (source["code"] not in published, source["code"]))):
-        names = _names_of(each)
+        names = names_of(each)
         namesakes[names.name].append((names, each))
     for name, items in namesakes.items():
         parts = max(
@@ -109,7 +109,7 @@ def assign_services(sources: Sequence[Source], published: Mapping[str, Descripti
         for names, each in items:
             own = f"s-{fingerprint(name, *(names[at] for at in parts))}"
             before = published.get(each["code"], {})
-            kept = before["service"] if "service" in before and _names_of(before).name == name else None
+            kept = before["service"] if "service" in before and names_of(before).name == name else None
             key = keys.setdefault(own, kept or own)
             key = kept or key
             if each["code"] in in_list:

@@ -18,6 +18,9 @@ from services.cases.catalogue.data_import.columns import IGNORE, ColumnMapping, 
 from services.cases.catalogue.data_import.report import Heading, Line, Report
 from services.cases.catalogue.data_import.text_cleanup import UNWRITABLE, is_none, plain_text
 
+Content = bytes | list[table_reader.Table]
+"""A file, or the sheets of a workbook that a sandbox has read."""
+
 MAX_ROWS: Final = 100_000
 NAMES: Final = ("variant", "name", "main_item")
 CORE: Final = ("item_code", "name", "department", "region", "kind")
@@ -86,10 +89,11 @@ class TableReader:
     def __init__(self, mapping: ColumnMapping, report: Report) -> None:
         self._mapping, self._report = mapping, report
 
-    def read(self, file: str, content: bytes) -> list[Table]:
+    def read(self, file: str, content: Content) -> list[Table]:
         """Return the table of a text file, or those of a workbook's visible sheets."""
         try:
-            readings = [each for each in table_reader.tables(content) if not each.is_hidden]
+            tables = table_reader.tables(content) if isinstance(content, bytes) else content
+            readings = [each for each in tables if not each.is_hidden]
             is_text = any(each.is_text for each in readings)
             found = [
                 self._find_header(f"{file}[{each.name}]" if len(readings) > 1 and not is_text else file, each)

@@ -6,9 +6,11 @@ import sys
 import uuid
 from datetime import UTC, datetime
 
+import openpyxl
 import pytest
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from services.cases.catalogue import cache, store
 from services.cases.catalogue.source import publishing
 from tests.support.factories.official_lists import as_csv, imported
@@ -85,6 +87,39 @@ def test_a_second_import_changes_only_what_differs(cases_database, run):
     items = list(map(cache.published(cases_database).get, codes))
     assert [(item.version, item.is_online) for item in items] == [(2, True), (3, True), (2, True)]
     assert items[1].description["documents"][1:] == before
+
+
+def test_a_second_import_names_what_differs_and_withdraws_only_its_own(cases_database, run, tmp_path):
+    records = [row | {"事项状态": "在用", "实施主体": "区信鸽办"} for row in guides(6)]
+    records[4]["实施主体"] = "区养蜂办"
+    records[5]["区划"] = "前锋区"
+    codes = [row["实施编码"] for row in records]
+    run(records)
+    with cases_database.transaction() as session:
+        edited = store.load_sources(session, codes)[codes[3]] | {"promised_days": 1}
+        publishing.apply(session, publishing.plan_edits(session, [edited]), datetime.now(UTC))
+    second = [records[0] | {"承诺时限": "2工作日"}, records[1] | {"事项状态": "取消"}]
+
+    def withdrawn():
+        return [code for code in codes if versions(cases_database)[code].is_withdrawn]
+
+    printed, _ = run(second, "--dry-run", "--withdraw-missing", "--changes", str(tmp_path / "changes.xlsx"))
+    assert "3 → 2" in printed
+    assert [code for code in codes if code in printed] == codes[:4]
+    rows = list(openpyxl.load_workbook(tmp_path / "changes.xlsx").active.values)[1:]
+    kinds = {row[2]: row[0].split()[0] for row in rows}
+    assert kinds == dict(zip(codes, ("Changed", "Cancelled", "No", "Gone,"), strict=False))
+    assert "catalogue open" not in run(second)[1]
+    assert withdrawn() == []
+    assert records[2]["事项名称"] in run(second, "--withdraw-missing")[1]
+    assert withdrawn() == codes[1:3]
+
+
+def test_during_an_upgrade_an_import_leaves_out_visits_and_says_so(run, monkeypatch):
+    monkeypatch.setattr(feature_gates, "is_finished", lambda _session, release: release != "0.6.0")
+    printed, notes = run([guides(1)[0] | {"到办事现场次数": "1", "服务对象": "不限"}])
+    assert printed.startswith("1 new")
+    assert "import again after `onehall upgrade finish`" in notes
 
 
 @pytest.mark.long

@@ -348,6 +348,20 @@ def test_equal_names_are_one_service_only_across_districts():
     assert len({each["service"] for each in published(listed({"实施编码": "T1"}, {"实施编码": "T2"}))}) == 2
 
 
+def test_a_service_without_a_code_moves_only_if_the_list_speaks_for_its_department():
+    own = [{"事项名称": name} for name in ("养犬登记", "犬证年检", "信息公开")]
+    moved = [row | {"实施主体": "区城管局"} for row in own]
+    before = published(listed(*own))
+    codes = [item["code"] for item in before]
+    for rows in ([moved[0], *own[1:]], moved):
+        after = published(listed(*rows), before)
+        assert [item["code"] for item in after] == codes
+        assert published(listed(*rows), after) == after
+    namesake = read(listed(moved[2]), published=before)
+    assert namesake.sources[0]["code"] not in codes
+    assert codes[2] in str(namesake.report.warnings)
+
+
 def test_every_message_is_translated_with_its_values():
     files = [*ROOT.glob("services/cases/catalogue/data_import/*.py"), *ROOT.glob("cli/commands/catalogue/import_*.py")]
     messages = {

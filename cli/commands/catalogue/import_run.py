@@ -1,0 +1,91 @@
+"""The two halves of an import, for the command and for an upload: checking a list, and saving it."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+
+from chassis.db import change_log
+from chassis.db.database import Database, Session
+from cli.common import city_context
+from cli.common.i18n import current_language
+from onehall.contracts.responses.guide_import import WordedDifference
+from services.cases.catalogue.data_import.columns import ColumnMapping
+from services.cases.catalogue.data_import.importer import ListReader, ReadList
+from services.cases.catalogue.data_import.report import BrokenList, Line, Report
+from services.cases.catalogue.data_import.sheet_reader import Content
+from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.source import publishing
+from services.cases.item_editing.importing.differences import Difference, list_differences, withdraw_gone
+
+
+@dataclass(frozen=True)
+class CheckedList:
+    catalogue: Catalogue
+    read: ReadList
+    plan: publishing.Plan
+    differences: list[Difference]
+
+    @cached_property
+    def worded(self) -> list[WordedDifference]:
+        # imported here, because the other commands would wait for the pages' texts
+        from gateway.exports.import_differences import describe_difference
+        from gateway.i18n import CATALOGUES
+
+        translate = CATALOGUES[current_language()]
+        names = {code: kind.name for code, kind in self.plan.links.types.items()}
+        return [describe_difference(one.kind, one.before, one.after, names, translate) for one in self.differences]
+
+    @property
+    def digest(self) -> str:
+        return hashlib.sha256(repr(self.worded).encode()).hexdigest()
+
+    def save(self, session: Session, name: str, author: str, now: datetime, *, withdraws: bool) -> int:
+        """Return how many services were withdrawn. Raise `BrokenList`."""
+        try:
+            done = publishing.apply(session, self.plan, now)
+            if done.codes:
+                change_log.record(
+                    session, "item", name, f"imported: {done.new:,} new, {done.changed:,} changed", author
+                )
+            return withdraw_gone(session, self.catalogue, self.differences, author, now) if withdraws else 0
+        except BrokenCatalogue as broken:
+            raise _locate_errors(broken, self.read) from broken
+
+
+def check_list(
+    database: Database,
+    catalogue: Catalogue,
+    files: Iterable[tuple[str, Content]],
+    mapping: ColumnMapping,
+    report: Report,
+    progress: publishing.Progress,
+) -> CheckedList:
+    """Raise `BrokenList`."""
+    directory, is_declared = city_context.read_directory(None)
+    reader = ListReader(mapping, report, directory if is_declared else None)
+    read = reader.read(files, [item.description for item in catalogue.all()])
+    try:
+        plan = publishing.plan_import(database, read.sources, progress)
+    except BrokenCatalogue as broken:
+        raise _locate_errors(broken, read) from broken
+    # Version skew with 0.5: the plan has left these keys out.
+    for source in read.sources:
+        if (source.keys() & {"handling", "agents"}) - plan.guides[source["code"]].keys():
+            report.warn(
+                read.lines[source["code"]],
+                "visits, counters and agents are not read yet; import again after `onehall upgrade finish`",
+            )
+    with database.transaction() as session:
+        return CheckedList(catalogue, read, plan, list_differences(session, catalogue, read, plan))
+
+
+def _locate_errors(broken: BrokenCatalogue, read: ReadList) -> BrokenList:
+    whole = Line(", ".join(read.report.headings), 0)
+    return BrokenList(
+        [(read.lines.get(error.item, whole), error.text_in(current_language())) for error in broken.errors]
+    )

@@ -1,0 +1,127 @@
+"""`/operator/imports`: an operator uploads a list of services, reads what it would change, and imports it."""
+
+from __future__ import annotations
+
+from typing import Annotated, Final, get_args
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from gateway.exports.import_differences import write_workbook
+from gateway.files import list_upload
+from gateway.files.download_names import attachment
+from gateway.files.errors import FileRefused
+from gateway.files.multipart import FileForm
+from gateway.files.upload_names import name_of
+from gateway.files.xlsx.workbooks import MEDIA_TYPE
+from gateway.problems import describe_error
+from gateway.rpc_methods import cases
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.responses.guide_import import ImportOptions, Kind, WordedDifference
+
+HERE: Final = "/operator/imports"
+router = APIRouter(prefix=HERE)
+
+_PAGE_SIZE: Final = 200
+_MAX_FILES: Final = 10
+_SUPPLIED: Final = ("department", "region", "promised_days", "statutory_days", "day_unit")
+
+
+@router.get("")
+async def show_import_form(page: ThisPage) -> Response:
+    _require_operator(page)
+    return _render_form(page, FormData())
+
+
+@router.post("")
+async def upload_list(page: ThisPage) -> Response:
+    _require_operator(page)
+    posted = FileForm(page.request)
+    try:
+        files = await _receive(posted)
+        page.require_same_opener(posted.fields)
+        if not files:
+            return _render_form(page, posted.fields, page.translate("document.nothing-chosen"))
+        content = await list_upload.pack(files.values())
+    except FileRefused as error:
+        await posted.read_rest()
+        reason = "guide-import.unreadable" if error.reason == "broken" else "guide-import.too-large"
+        return _render_form(page, posted.fields, page.translate(reason))
+    options = ImportOptions(
+        files=list(files),
+        language=page.translate.language,
+        always={column: value for column in _SUPPLIED if (value := text_in(posted.fields, column))},
+        columns=text_in(posted.fields, "columns"),
+    )
+    try:
+        upload = await page.call(cases.begin_guide_import, options, content)
+    except InvalidInput as error:
+        return _render_form(page, posted.fields, describe_error(error.faults[0], page.translate))
+    return RedirectResponse(f"{HERE}/{upload}", 303)
+
+
+@router.get("/{upload:code}")
+async def show_import(page: ThisPage, upload: str, offset: Annotated[int, Query(ge=0, le=1_000_000)] = 0) -> Response:
+    return await _render_import(page, upload, offset)
+
+
+@router.post("/{upload:code}")
+async def continue_import(page: ThisPage, upload: str) -> Response:
+    posted = await page.form()
+    try:
+        await page.call(cases.continue_guide_import, upload, text_in(posted, "_version"), "withdraws" in posted)
+    except InvalidInput as error:
+        return await _render_import(page, upload, 0, describe_error(error.faults[0], page.translate))
+    return RedirectResponse(f"{HERE}/{upload}", 303)
+
+
+@router.get("/{upload:code}/changes.xlsx", dependencies=[MayBeSaved])
+async def download_changes(page: ThisPage, upload: str) -> Response:
+    differences: list[WordedDifference] = []
+    while more := (await page.call(cases.get_guide_import, upload, len(differences), _PAGE_SIZE))["differences"]:
+        differences += more
+    disposition = attachment(page.translate("guide-import.differences") + ".xlsx", "changes.xlsx")
+    content = await write_workbook(differences, page.translate)
+    return Response(content, media_type=MEDIA_TYPE, headers={"Content-Disposition": disposition})
+
+
+def _require_operator(page: Page) -> None:
+    """`cases` checks this, too. But nobody else may have the gateway read a workbook."""
+    if "operator" not in page.signed_in.actor.roles:
+        raise NotPermitted
+
+
+async def _receive(posted: FileForm) -> dict[str, bytes]:
+    files: dict[str, bytes] = {}
+    while await posted.next_file():
+        if len(files) == _MAX_FILES:
+            raise FileRefused("too-large")
+        if posted.file_name:
+            name = name_of(posted.file_name, "list")
+            while name in files:
+                name += "+"
+            files[name] = await posted.read_file(list_upload.MAX_BYTES - sum(map(len, files.values())))
+    return files
+
+
+def _render_form(page: Page, typed: FormData, fault: str = "") -> Response:
+    return page.render("city/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault)
+
+
+async def _render_import(page: Page, upload: str, offset: int, fault: str = "") -> Response:
+    found = await page.call(cases.get_guide_import, upload, offset, _PAGE_SIZE)
+    is_running = found["status"] in ("checking", "saving")
+    return page.render(
+        "city/import.html",
+        409 if fault else 200,
+        headers={"Refresh": "2"} if is_running else None,
+        found=found,
+        is_running=is_running,
+        kinds=get_args(Kind),
+        url=f"{HERE}/{upload}",
+        next_offset=offset + _PAGE_SIZE,
+        fault=fault,
+    )

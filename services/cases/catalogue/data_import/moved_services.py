@@ -1,0 +1,60 @@
+"""Recognises a service without a code that a list has moved to another department.
+
+Its cases move with it. And departments that import their own lists share names, such as 政府信息公开. So an equal name
+counts only if the list also speaks for the previous department.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+
+from services.cases.catalogue.data_import.item_codes import Names, names_of
+from services.cases.catalogue.data_import.report import Report
+from services.cases.catalogue.data_import.sheet_reader import Row
+from services.cases.catalogue.service_item import WITHDRAWN
+from services.cases.catalogue.source.compiler import Description, Source
+
+
+def recognise_moved(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description], report: Report) -> None:
+    """Give each moved service the code that it is published under."""
+    codes = {source["code"] for _, source in listed}
+    new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
+    for head, source in listed:
+        if source["code"] not in published and not (head["item_code"] or head["variant_code"]):
+            new[_without_department(source)].append((head, source))
+    unlisted = [item for code, item in published.items() if code not in codes and _has_made_code(item)]
+    namesakes: dict[Names, list[Description]] = defaultdict(list)
+    for item in unlisted:
+        if (names := _without_department(item)) in new:
+            namesakes[names].append(item)
+    covered = {_office(source) for _, source in listed}
+    # one equal name shows little, unless this list has been imported before
+    min_count = 1 if len(codes & published.keys()) > len(unlisted) else 2
+    sizes = Counter(map(_office, unlisted))
+    found = Counter(_office(item) for items in namesakes.values() for item in items)
+    covered |= {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}
+    for names, items in namesakes.items():
+        head, source = new[names][0]
+        candidates = [item for item in items if _office(item) in covered]
+        if len(candidates) == len(new[names]) == 1:
+            source["code"] = candidates[0]["code"]
+        else:
+            report.warn(
+                head.line,
+                "{name} is new, but another department has it as {code}; if it has moved, give the row this code",
+                name=head.name,
+                code=items[0]["code"],
+            )
+
+
+def _has_made_code(item: Description) -> bool:
+    return item["code"].startswith(f"g{item['region']}-") and not item.keys() & {"official_code", WITHDRAWN}
+
+
+def _without_department(item: Description) -> Names:
+    return names_of(item)._replace(department="")
+
+
+def _office(item: Description) -> tuple[str, str]:
+    return item["department"], item["region"]

@@ -1,0 +1,94 @@
+"""What a list changes in the catalogue, service by service, and the withdrawal of what it no longer has."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Final, get_args
+
+from chassis.db import change_log
+from chassis.db.database import Session
+from onehall.contracts.responses.guide_import import Kind
+from services.cases.catalogue import store, withdrawal
+from services.cases.catalogue.data_import.importer import ReadList
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.publishing import IMPORT
+from services.cases.catalogue.source.compiler import Description
+from services.cases.catalogue.source.publishing import Plan
+from services.cases.filing.drafts.commands import notify_of_withdrawal
+from services.cases.item_editing import store as drafts
+
+GONE: Final = ("cancelled", "unlisted")
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """`before` is empty for a new service, and `after` for one that the list no longer has."""
+
+    kind: Kind
+    before: Description
+    after: Description
+
+
+def list_differences(session: Session, catalogue: Catalogue, read: ReadList, plan: Plan) -> list[Difference]:
+    """Return the differences, those with the gravest effect first."""
+    versions = plan.versions
+    differences = [Difference("new", {}, versions[code].description) for code in plan.new]
+    offices = {(source["department"], source["region"]) for source in read.sources}
+    for before in store.load_versions(session, [(code, plan.current[code].version) for code in plan.changed]):
+        after = versions[before["code"]].description
+        if before["department"] == after["department"]:
+            differences.append(Difference("changed", before, after))
+        else:
+            differences.append(Difference("moved", before, after))
+    differences += _list_gone(session, catalogue, read, plan, offices)
+    return sorted(differences, key=lambda one: (get_args(Kind).index(one.kind), (one.before or one.after)["code"]))
+
+
+def _list_gone(
+    session: Session, catalogue: Catalogue, read: ReadList, plan: Plan, offices: set[tuple[str, str]]
+) -> Iterator[Difference]:
+    """A list speaks only for its own departments in its own regions. Those of the stored versions count, because the
+    list of a successor need not have the services that it has inherited."""
+    regions = {region for _, region in offices}
+    unlisted = [
+        item.code
+        for item in catalogue.all()
+        if item.code not in read.lines and (item.region in regions or item.code in read.cancelled)
+    ]
+    codes = store.list_ever_imported(session, unlisted) | read.cancelled
+    published = [(code, plan.current[code].version) for code in codes if not plan.current[code].is_withdrawn]
+    gone = [
+        item
+        for item in store.load_versions(session, published)
+        if item["code"] in read.cancelled or (item["department"], item["region"]) in offices
+    ]
+    departments = {catalogue.get(item["code"]).department for item in gone}
+    drafted = {
+        code
+        for department in departments
+        for draft in drafts.list_drafts(session, department)
+        for code in draft.base_versions
+    }
+    for item in gone:
+        code = item["code"]
+        if plan.current[code].origin != IMPORT or code in drafted or catalogue.bundle_of(catalogue.get(code)):
+            yield Difference("kept", item, {})
+        else:
+            yield Difference("cancelled" if code in read.cancelled else "unlisted", item, {})
+
+
+def withdraw_gone(
+    session: Session, catalogue: Catalogue, differences: Sequence[Difference], author: str, now: datetime
+) -> int:
+    """Withdraw what is gone and has not changed since it was named. Return how many. Raise `BrokenCatalogue`."""
+    store.lock(session)
+    named = {(gone.before["code"], gone.before["version"]) for gone in differences if gone.kind in GONE}
+    codes = sorted(code for code, _ in named.intersection(store.list_published(session)))
+    if codes:
+        withdrawal.withdraw(session, codes, None, now, catalogue)
+    for code in codes:
+        change_log.record(session, "item", code, "withdrawn", author)
+        notify_of_withdrawal(session, code, None, now)
+    return len(codes)

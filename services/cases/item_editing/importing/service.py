@@ -1,0 +1,95 @@
+"""The entrypoints with which an operator imports an uploaded list.
+
+The work is that of `onehall catalogue import`, in a process of its own. It takes up to minutes of CPU time, for which
+no filing may wait, and page and command must read a list alike.
+"""
+
+from __future__ import annotations
+
+import base64
+import os
+import subprocess
+import sys
+import threading
+import uuid
+from pathlib import Path
+from typing import Final
+
+from chassis.db.database import Session
+from chassis.runtime.rpc import rpc
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.guide_import import GuideImport, ImportOptions, Status
+from services.cases.core.base import CasesBase
+from services.cases.item_editing.importing import store
+from services.cases.rules.validation import field_error
+
+_ROOT: Final = Path(__file__).parents[4]
+_MAX_LIMIT: Final = 500
+
+
+class ImportingEntrypoints(CasesBase):
+    @rpc
+    def begin_guide_import(self, options: ImportOptions, content: str) -> str:
+        """Begin the dry run, and return the import's id. `content` is as `gateway.files.list_upload` packs it."""
+        author = _require_operator(self.actor)
+        upload = str(uuid.uuid4())
+        with self.database.transaction() as session:
+            store.lock(session)
+            _require_idle(session)
+            store.insert(session, upload, author, options, base64.b64decode(content))
+        _start_process(upload, self.database.url)
+        return upload
+
+    @rpc
+    def get_guide_import(self, upload: str, offset: int, limit: int) -> GuideImport:
+        with self.database.transaction() as session:
+            return _load(session, self.actor, upload, offset, min(limit, _MAX_LIMIT))
+
+    @rpc
+    def continue_guide_import(self, upload: str, digest: str, withdraws: bool) -> None:
+        """Save an import whose preview had this `digest`, or check an interrupted one again. Else do nothing."""
+        with self.database.transaction() as session:
+            store.lock(session)
+            found = _load(session, self.actor, upload, 0, 0)
+            is_confirmed = found["status"] in ("checked", "outdated") and found["report"]["digest"] == digest
+            if not is_confirmed and found["status"] != "interrupted":
+                return
+            _require_idle(session)
+            status: Status = "saving" if is_confirmed else "checking"
+            store.restart(session, upload, status, self.actor.subject, withdraws=withdraws)
+        _start_process(upload, self.database.url)
+
+
+def _require_operator(actor: Actor) -> str:
+    if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+        raise NotPermitted("import_guides")
+    return actor.subject
+
+
+def _require_idle(session: Session) -> None:
+    """Only one import runs at a time, because each has the whole catalogue in memory."""
+    if store.is_busy(session):
+        raise InvalidInput([field_error("/files", "importRunning", True)])
+
+
+def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) -> GuideImport:
+    _require_operator(actor)
+    row = store.load(session, upload, offset, limit)
+    if row is None:
+        raise NotFound("import", upload)
+    return {
+        "status": row.status,
+        "files": row.options["files"],
+        "done": row.done,
+        "total": row.total,
+        "report": row.report or {},
+        "differences": row.differences or [],
+    }
+
+
+def _start_process(upload: str, database_url: str) -> None:
+    command = [sys.executable, "-m", "cli.commands.catalogue.uploaded_import", upload]
+    environment = os.environ | {"ONEHALL_CASES_DATABASE_URL": database_url}
+    process = subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=subprocess.DEVNULL)
+    threading.Thread(target=process.wait, daemon=True).start()
