@@ -205,9 +205,11 @@ class Catalogue:
         return _format_day(date.fromisoformat(iso), "long", self._locale)
 
     def typed_day(self, text: str) -> str:
-        """Return an answer that is a date, perhaps with a time of day. A draft may have any text, which stays."""
+        """Return an answer that is a month, a date, or a date with a time. A draft may have any text, which stays."""
         day, _, time = text.partition("T")
         try:
+            if text.count("-") == 1:
+                return self.month(text)
             return f"{self.day(day)} {time}".rstrip()
         except ValueError:
             return text

@@ -45,6 +45,9 @@ class ItemDocument(BaseModel):
     only_within: dict[str, dict[str, str]] | None = Field(
         default=None, description="and only if these numbers or days are within `from` and `to`, both inclusive"
     )
+    only_any: list[dict[str, Any]] | None = Field(
+        default=None, description="and only if one test of each group is met. A group has them in `if` and `within`"
+    )
     for_each: str | None = Field(
         default=None, description="a repeating group. Each row has this document, under the code `CODE--ROW_ID`"
     )
@@ -104,6 +107,7 @@ class ItemStep(BaseModel):
     )
     only_if: dict[str, list[Any]] | None = Field(default=None, description="cases with other answers skip this step")
     only_within: dict[str, dict[str, str]] | None = Field(default=None, description="the same for ranges")
+    only_any: list[dict[str, Any]] | None = Field(default=None, description="as for a document")
     not_passed: dict[str, Any] | None = Field(
         default=None, description="the condition under which its record means that the case has not passed"
     )

@@ -191,7 +191,7 @@ def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
         return translate("form.yes" if value else "form.no")
     if str(value) in field["labels"]:
         return translate.pick(field["labels"][str(value)])
-    if field["format"] in ("date", "day-time"):
+    if field["format"] in ("date", "day-time", "month"):
         return translate.typed_day(str(value))
     return decimals.with_unit(value, translate.pick(field.get("unit")))
 

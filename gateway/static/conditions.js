@@ -19,9 +19,9 @@
       const numbers = window.onehallNumbers;
       numbers?.compute();
       for (const part of parts) {
-        const { showIf, showWithin } = part.dataset;
-        if (showWithin && !numbers) continue;
-        const asked = isMet(showIf, part.form) && (!showWithin || numbers.isWithin(showWithin, part.form));
+        const { showIf, showWithin, showAny } = part.dataset;
+        if ((showWithin || showAny) && !numbers) continue;
+        const asked = showWithin || showAny ? numbers.listUnmet(part).length === 0 : isMet(showIf, part.form);
         changed = changed || part.hidden === asked;
         part.hidden = !asked;
         part.disabled = !asked;

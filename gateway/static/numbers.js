@@ -60,14 +60,22 @@
     const field = named instanceof RadioNodeList ? named[0] : named;
     const part = field?.closest("fieldset[disabled]");
     if (!part) return gaps.get(field) === UNKNOWN;
+    const unmet = listUnmet(part);
+    return unmet.length > 0 && unmet.every((names) => names.some((other) => isUnknown(form, other)));
+  };
+
+  // Each part of a question's condition that is not met, as the names that it tests.
+  const listUnmet = ({ form, dataset }) => {
     const filled = new FormData(form);
-    const oneOf = Object.entries(JSON.parse(part.dataset.showIf || "{}"));
-    const within = Object.entries(JSON.parse(part.dataset.showWithin || "{}"));
-    const unmet = [
-      ...oneOf.filter(([other, values]) => !filled.getAll(other).some((value) => values.includes(value))),
-      ...within.filter(([other, bounds]) => !isWithin(JSON.stringify({ [other]: bounds }), form)),
+    const test = (oneOf = {}, within = {}) => [
+      ...Object.entries(oneOf).map(([name, values]) => [name, filled.getAll(name).some((value) => values.includes(value))]),
+      ...Object.entries(within).map(([name, bounds]) => [name, isWithin(JSON.stringify({ [name]: bounds }), form)]),
     ];
-    return unmet.length > 0 && unmet.every(([other]) => isUnknown(form, other));
+    const groups = [
+      ...test(JSON.parse(dataset.showIf || "{}"), JSON.parse(dataset.showWithin || "{}")).map((single) => [single]),
+      ...JSON.parse(dataset.showAny || "[]").map((group) => test(group.if, group.within)),
+    ];
+    return groups.filter((tests) => !tests.some(([, isMet]) => isMet)).map((tests) => tests.map(([name]) => name));
   };
 
   const readField = (form, { name, saved, blank }) => {
@@ -113,6 +121,6 @@
       }),
     );
 
-  window.onehallNumbers = { compute, isWithin };
+  window.onehallNumbers = { compute, isWithin, listUnmet };
   for (const type of ["input", "change", "pageshow"]) window.addEventListener(type, compute);
 })();

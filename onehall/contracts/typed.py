@@ -61,6 +61,7 @@ _AMOUNT = re.compile(r"-?(?:[0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.[0-9]+)?")
 _DAY = re.compile(
     r"([0-9]{4})(?:([-/.])([0-9]{1,2})\2([0-9]{1,2})|年([0-9]{1,2})月([0-9]{1,2})[日号號]?|([0-9]{2})([0-9]{2}))"
 )
+_MONTH = re.compile("([0-9]{4})(?:[-/.年]([0-9]{1,2})月?|([0-9]{2}))")
 _DAY_TIME = re.compile(
     r"(.*[日号號]|.*(?=[T\s]))[T\s]?([01]?[0-9]|2[0-3])(?:[:时時点點]([0-5][0-9])(?:分|:00)?|[时時点點])"
 )
@@ -204,6 +205,13 @@ def day(typed: str) -> str | None:
         return date(year, month, number).isoformat() if year >= _FIRST_YEAR else None
     except ValueError:
         return None
+
+
+def month(typed: str) -> str | None:
+    """Return a month such as `2027-01`, or None if it is none."""
+    found = _MONTH.fullmatch(compact(typed))
+    first = day(f"{found[1]}-{found[2] or found[3]}-1") if found else None
+    return first and first[:7]
 
 
 def day_time(typed: str) -> str | None:

@@ -32,6 +32,7 @@ def _telephone(text: str) -> str | None:
 
 
 _SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
+TIME_PARSERS = {"day-time": typed.day_time, "month": typed.month}
 _FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
     "bank-card": typed.bank_card,
     "date": typed.day,
@@ -110,8 +111,8 @@ def _text_as_meant(schema: Mapping[str, Any], answer: str) -> Any:
         return _number(plain, is_whole=schema["type"] == "integer")
     if schema.get("x-kind") in DECIMALS:
         return plain if (number := decimals.parse(plain, schema)) is None else decimals.canonical(number, schema)
-    if schema.get("x-kind") == "day-time":
-        return typed.day_time(plain) or plain
+    if parse := TIME_PARSERS.get(schema.get("x-kind", "")):
+        return parse(plain) or plain
     if _SPELLING_KEYWORDS.isdisjoint(schema) or accepts(schema, plain) or len(plain) > typed.LONGEST:
         return plain
     return next((each for each in _spellings(schema, plain) if accepts(schema, each)), plain)

@@ -117,6 +117,8 @@ class ItemDocument(TypedDict):
     """it is asked for only if each of these fields has one of its values"""
     only_within: NotRequired[dict[str, dict[str, str]] | None]
     """and only if these numbers or days are within `from` and `to`, both inclusive"""
+    only_any: NotRequired[list[dict[str, Any]] | None]
+    """and only if one test of each group is met. A group has them in `if` and `within`"""
     for_each: NotRequired[str | None]
     """a repeating group. Each row has this document, under the code `CODE--ROW_ID`"""
     required_then: NotRequired[bool | None]
@@ -179,6 +181,8 @@ class ItemStep(TypedDict):
     """cases with other answers skip this step"""
     only_within: NotRequired[dict[str, dict[str, str]] | None]
     """the same for ranges"""
+    only_any: NotRequired[list[dict[str, Any]] | None]
+    """as for a document"""
     not_passed: NotRequired[dict[str, Any] | None]
     """the condition under which its record means that the case has not passed"""
     form: NotRequired[dict[str, Any] | None]

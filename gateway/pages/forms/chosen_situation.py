@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from starlette.datastructures import ImmutableMultiDict
 
 from gateway.web.page import Page
-from onehall.contracts.questions import Condition, Form, Question, conditional_documents, decimals
+from onehall.contracts.questions import Form, Question, conditional_documents, decimals
 
 PREFIX: Final = "_if."
 """Begins the name of a chosen answer in a query or a posted form."""
@@ -32,7 +32,7 @@ class ChosenSituation:
     def of(cls, item: Mapping[str, Any], sent: ImmutableMultiDict[str, Any]) -> ChosenSituation:
         """Read the choice. Values that the item does not offer are ignored, because the link may be old."""
         form = conditional_documents.form_of(item) if conditional_documents.has_conditions(item) else Form({})
-        named = {name for each in form.documents for name in each.asked_if.one_of}
+        named = {name for each in form.documents for name in each.asked_if.names}
         questions = [
             each for name, each in form.questions.items() if name in named and each.choices and not each.asked_if
         ]
@@ -65,12 +65,20 @@ class ChosenSituation:
         decided = self.answers.keys() or {each.name for each in self.questions}
         listed = []
         for each in self.form.documents:
-            tests = {name: values for name, values in each.asked_if.one_of.items() if name in decided}
-            if Condition(tests).is_met(self.answers):
+            if (left := each.asked_if.decide(self.answers, decided)) is not None:
                 group = self.form.questions.get(each.for_each or "")
                 known = {**self.form.questions, **(group.columns if group else {})}
-                undecided = [known[name] for name in each.asked_if.names if name in known and name not in decided]
+                undecided = [known[name] for name in dict.fromkeys(left.names) if name in known]
                 depends_on = [(question, decimals.units_of(question.schema)) for question in undecided]
                 row = group and group.schema.get("x-row-title", group.title)
-                listed.append({**each.described, "required": each.is_required, "depends_on": depends_on, "row": row})
+                open_groups = {"only_any": [tests.as_keys() for tests in left.any_of]} if each.asked_if.any_of else {}
+                listed.append(
+                    {
+                        **each.described,
+                        **open_groups,
+                        "required": each.is_required,
+                        "depends_on": depends_on,
+                        "row": row,
+                    }
+                )
         return listed

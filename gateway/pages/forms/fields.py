@@ -15,6 +15,7 @@ from gateway.masking import is_identifier
 from gateway.pages.forms import field_names
 from gateway.pages.forms.formulas import Formula
 from onehall.contracts.questions import Kind, decimals, held_licence, kind_of
+from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import DECIMALS, ONE_LINE
 from onehall.contracts.typed_forms import as_meant
 
@@ -26,6 +27,7 @@ SEARCH_FROM: Final = 60
 
 _MAX_PROPOSALS: Final = 200
 """Enough for the counties of any province."""
+_TYPED_MONTH: Final = 12
 _TRUE, _FALSE = "true", "false"
 _DIGITS: Final = r"\d|\\d|\[(?:\d-\d|\d)+\]|\{\d+(?:,\d*)?\}|[*+?|)]|\((?:\?:)?"
 _ONLY_DIGITS: Final = re.compile(rf"\^(?:{_DIGITS})+\$")
@@ -66,6 +68,8 @@ class Field:
     values. Each of these fields must have one of its values."""
     show_within: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     """The rest of that condition: the bounds of numbers and days."""
+    show_any: tuple[Condition, ...] = ()
+    """Its groups of tests of which one is enough."""
     needed_if: Mapping[str, list[str]] = field(default_factory=dict)
     """The answers that make this one necessary, in the form of `show_if`. It is empty if no answer decides that."""
     needed_when: str = ""
@@ -116,7 +120,15 @@ class Field:
     @property
     def depends_on(self) -> set[str]:
         """The questions whose answers decide whether this one is shown."""
-        return {*self.show_if, *self.show_within}
+        return set(self.shown_if.names)
+
+    @property
+    def shown_if(self) -> Condition:
+        return Condition(self.show_if, self.show_within, self.show_any)
+
+    @property
+    def any_for_scripts(self) -> list[dict[str, Any]]:
+        return [group.rename(field_names.html_name).as_keys() for group in self.show_any]
 
     @property
     def chinese_unit(self) -> str:
@@ -209,7 +221,7 @@ def build_field(
     return Field(
         name=name,
         label=translate.pick(schema.get("x-title")) or name,
-        hint=translate.pick(schema.get("x-hint")),
+        hint=translate.pick(schema.get("x-hint")) or (translate("form.month-hint") if kind == "month" else ""),
         kind=kind,
         schema=schema,
         unit=translate.pick(decimals.units_of(schema)),
@@ -217,13 +229,18 @@ def build_field(
         input_type=_INPUT_TYPES.get(schema.get("format", kind), "text"),
         # a field with a default always has an answer, so do not mark it as optional
         is_required=is_required or "default" in schema or "x-computed" in schema,
-        max_length=schema.get("maxLength"),
+        # 2025年12月 is longer than its stored spelling
+        max_length=_TYPED_MONTH if kind == "month" else schema.get("maxLength"),
         choices=choices,
         value=as_posted(value),
         preset=as_posted(schema.get("default")),
         input_mode=_input_mode(kind, schema),
         show_within=schema.get("x-show-within", {}),
         show_if={other: posted_values(values) for other, values in schema.get("x-show-if", {}).items()},
+        show_any=tuple(
+            Condition({other: posted_values([*values]) for other, values in group.one_of.items()}, group.within)
+            for group in Condition.of_field(schema).any_of
+        ),
         needed_if=needed_if,
         needed_when=_needed_when(item["form"]["properties"], needed_if, translate),
         is_asked=is_asked,

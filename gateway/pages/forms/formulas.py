@@ -39,6 +39,7 @@ def formulas_of(form: Form, answers: Mapping[str, Any]) -> dict[str, Formula]:
     computed = [(each, *each.computed) for each in form.questions.values() if each.computed]
     if not computed:
         return {}
+    groups = {group.name for group in (form.application.form if form.application else form).groups}
     scope = form.evaluate(answers)
     needed = {answer.key for answer in scope.walk() if answer.is_required or answer.needs_entry}
 
@@ -54,7 +55,8 @@ def formulas_of(form: Form, answers: Mapping[str, Any]) -> dict[str, Formula]:
             rest = _spell(arithmetic.compute("sum", others))
             name = own_cell
         return Operand(
-            name=html_name(name),
+            # rows are added on other pages, so their number is always the saved one
+            name="" if name in groups else html_name(name),
             saved=_spell(scope.operand(name)),
             rest=rest,
             blank=_spell(Gap.PENDING if name in needed else Gap.LEFT_OUT),

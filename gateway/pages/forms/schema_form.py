@@ -21,7 +21,7 @@ from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
 from gateway.problems import describe_error
 from onehall.contracts.errors import Fault
-from onehall.contracts.questions import Condition, Form, flatten
+from onehall.contracts.questions import Form, flatten
 from onehall.contracts.questions.form import FiledApplication
 
 ASKED = "_asked"
@@ -357,7 +357,7 @@ class FilledForm:
             return self.translate("rows.count", number=len(field.value))
         if field.kind == "list":
             return field.entries.label(str(field.value), self.translate.language)
-        if field.kind in ("date", "day-time"):
+        if field.kind in ("date", "day-time", "month"):
             return self.translate.typed_day(str(field.value))
         return field.shown(field.value, self.translate("list.comma"))
 
@@ -382,11 +382,9 @@ class FilledForm:
 def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
     """Return the field for a page that has only a part of the form. Conditions that depend on answers of other pages
     are removed. Return `None` if such an answer hides the field."""
-    elsewhere = Condition(
-        {name: values for name, values in field.show_if.items() if name in other_pages},
-        {name: bounds for name, bounds in field.show_within.items() if name in other_pages},
-    )
-    if not elsewhere.is_met({name: other_pages[name].value for name in elsewhere.names if other_pages[name].is_asked}):
+    elsewhere = [other_pages[name] for name in field.depends_on if name in other_pages]
+    left = field.shown_if.decide({other.name: other.value for other in elsewhere if other.is_asked}, other_pages)
+    if left is None:
         return None
     # `is_required` follows from the answers on other pages. As long as one is missing, the page says what decides it
     is_decided = any(name in other_pages and other_pages[name].has_answer for name in field.needed_if)
@@ -394,6 +392,7 @@ def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
         field,
         show_if={name: values for name, values in field.show_if.items() if name not in other_pages},
         show_within={name: bounds for name, bounds in field.show_within.items() if name not in other_pages},
+        show_any=left.any_of,
         needed_if={} if is_decided else field.needed_if,
     )
 

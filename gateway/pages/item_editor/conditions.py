@@ -9,11 +9,12 @@ from typing import Any, Final
 
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 from onehall.contracts.questions import conditional_documents
+from onehall.contracts.questions.conditions import ANY_OF
 
 Questions = dict[str, dict[str, Any]]
 
 OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
-PERIODS: Final = {"period": "date", "time-period": "day-time"}
+PERIODS: Final = {"period": "date", "time-period": "day-time", "month-period": "month"}
 """Each with the kind of its two answers."""
 NUMBERS: Final = ("number", "amount", "decimal", *OPERATIONS)
 
@@ -61,42 +62,88 @@ def dependents(part: Any, codes: set[str], path: Path = ()) -> Iterator[tuple[Pa
     operands = (
         str(each).partition(".")[0] for key in OPERATIONS if isinstance(part.get(key), list) for each in part[key]
     )
-    if codes & {*part.get("if", ()), *operands, str(part.get("for_each"))}:
+    if codes & {*_list_tested(part.get("if", {})), *operands, str(part.get("for_each"))}:
         yield path, chinese(path[-1] if path[:-1] == ("asks",) else part.get("title") or part.get("name"))
     for key, each in part.items():
         yield from dependents(each, codes, (*path, key))
 
 
+def _list_tested(tests: Mapping[str, Any]) -> list[str]:
+    return [code for key in tests for code in (tests[key] if key.startswith(ANY_OF) else [key])]
+
+
 def in_words(e: Editing, path: Path, earlier: Questions) -> str:
+    tests = _word_tests(e, e.get((*path, "if"), {}), earlier)
+    return e.t("editor.only-if", tests=e.t("editor.and").join(tests)) if tests else ""
+
+
+def _word_tests(e: Editing, written: Mapping[str, Any], earlier: Questions) -> list[str]:
     tests = []
-    for code, test in e.get((*path, "if"), {}).items():
+    for code, test in written.items():
+        if code.startswith(ANY_OF):
+            either = e.t("situation.or").join(_word_tests(e, test, earlier))
+            tests.append(f"({either})" if len(written) > 1 else either)
+            continue
         if isinstance(test, dict):
             words = " ".join(f"{sign} {test[end]}" for end, sign in (("from", "≥"), ("to", "≤")) if end in test)
         else:
             answers = _tested_answers(e, earlier.get(code) or all_questions(e).get(code, {}), test)
             words = "= " + " / ".join(answers[each] for each in _listed(test))
         tests.append(f"{_title(e, code, earlier)} {words}")
-    return e.t("editor.only-if", tests=e.t("editor.and").join(tests)) if tests else ""
+    return tests
 
 
 def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[Field]:
     """Yield the fields of each test, and a list from which one more is chosen together with its first answer."""
     at = (*path, "if")
     tests = e.get(at, {})
-    for code, test in tests.items():
+    yield from _fields_of_tests(e, at, earlier)
+    options = {"": "" if tests else e.t("editor.always")} | _list_new_tests(e, earlier, _list_tested(tests))
+    yield Field(
+        at, e.t("editor.if-also") if tests else label, "select", options=options, value="", write=partial(_add, e, at)
+    )
+    if tests and len(options) > 1:
+        write = partial(_add_alternative, e, at)
+        yield Field((*at, ANY_OF), e.t("editor.if-or"), "select", options=options, value="", write=write)
+
+
+def _fields_of_tests(e: Editing, at: Path, earlier: Questions) -> Iterator[Field]:
+    for index, (code, test) in enumerate(e.get(at, {}).items()):
+        if code.startswith(ANY_OF):
+            yield from _fields_of_tests(e, (*at, code), earlier)
+            continue
+        word = "or" if index and at[-1] != "if" else "if"
         title, own = _title(e, code, earlier), (*at, code)
+        write = partial(_set_test, e, at, (code,))
         if not isinstance(test, dict):
             answers = _tested_answers(e, earlier.get(code) or all_questions(e).get(code, {}), test)
-            yield Field(own, e.t("editor.if-one-of", title=title), "checks", options=answers, value=_listed(test))
+            yield Field(
+                own,
+                e.t(f"editor.{word}-one-of", title=title),
+                "checks",
+                options=answers,
+                value=_listed(test),
+                write=write,
+            )
             continue
         tick = {"on": e.t("editor.if-applies")}
-        yield Field(own, e.t("editor.if-within", title=title), "checks", options=tick, value=tick)
+        yield Field(own, e.t(f"editor.{word}-within", title=title), "checks", options=tick, value=tick, write=write)
         kind: Kind = "number" if kind_of(earlier.get(code, {})) in NUMBERS else "date"
         if code in earlier:
-            yield Field((*own, "from"), e.t("editor.if-from"), kind)
-            yield Field((*own, "to"), e.t("editor.if-to"), kind)
-    options = {"": "" if tests else e.t("editor.always")}
-    for code in (each for each in earlier if each not in tests):
+            for end in ("from", "to"):
+                yield Field((*own, end), e.t(f"editor.if-{end}"), kind, write=partial(_set_test, e, at, (code, end)))
+
+
+def _set_test(e: Editing, at: Path, own: Path, value: Any) -> None:
+    """The same post may have added an "or", which has moved the test."""
+    if e.get((*at, own[0])) is None and e.get((*at, ANY_OF, own[0])) is not None:
+        at = (*at, ANY_OF)
+    e.put((*at, *own), None if value in ("", []) else value)
+
+
+def _list_new_tests(e: Editing, earlier: Questions, tested: list[str]) -> dict[str, str]:
+    options: dict[str, str] = {}
+    for code in (each for each in earlier if each not in tested):
         title = _title(e, code, earlier)
         options |= {
             json.dumps({code: value}, ensure_ascii=False): f"{title} = {text}"
@@ -104,9 +151,14 @@ def fields(e: Editing, path: Path, earlier: Questions, label: str) -> Iterator[F
         }
         if kind_of(earlier[code]) in (*NUMBERS, "date"):
             options[json.dumps({code: {}})] = f"{title} ≥ ≤ …"
-    yield Field(
-        at, e.t("editor.if-also") if tests else label, "select", options=options, value="", write=partial(_add, e, at)
-    )
+    return options
+
+
+def _add_alternative(e: Editing, path: Path, test: str) -> None:
+    """The first "or" belongs to the last test, and further ones join these two."""
+    tests = dict(e.get(path, {}))
+    group = tests.pop(ANY_OF, None) or dict([tests.popitem()])
+    e.put(path, tests | {ANY_OF: group | json.loads(test)})
 
 
 def _add(e: Editing, path: Path, test: str) -> None:

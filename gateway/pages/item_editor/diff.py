@@ -20,7 +20,15 @@ Description = Mapping[str, Any]
 _FIRST: Final = ("name", "kind", "required", "fee", "promised_days", "statutory_days", "form", "documents", "steps")
 _OF_ITEM: Final = ("code", "version", "example", "layout", "generated", "withdrawn", "service", "department_name")
 _OF_QUESTION: Final = ("type", "format", "items", "enum", "uniqueItems", "x-kind", "x-title", "x-labels", "x-required")
-_OF_CONDITION: Final = ("x-show-if", "x-show-within", "only_if", "only_within", "required_then")
+_OF_CONDITION: Final = (
+    "x-show-if",
+    "x-show-within",
+    "only_if",
+    "only_within",
+    "x-show-any",
+    "only_any",
+    "required_then",
+)
 """The keys that an outline leaves out, because they are derived or it words them otherwise."""
 _MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-document", "electronic", "next")
 """These keys are named when they change, but would bury the rest of a new entry."""
@@ -200,7 +208,8 @@ class _Words:
             ) | {
                 "name": each.title,
                 "default": _label(each, each.schema.get("default")),
-                "kind": self.translate.word("item-value", each.kind),
+                # "month" is the word for a monthly fee
+                "kind": self.translate.word("item-value", each.kind.replace("month", "year-month")),
                 "required": each.is_required or bool(each.asked_if and each.requirements),
                 "if": self._condition(each.asked_if, form),
                 "needed-if": self._condition(each.needed_if, form),
@@ -221,7 +230,12 @@ class _Words:
 
     def _condition(self, condition: Condition, form: Form) -> dict[str, Any]:
         chosen = condition.one_of.items()
-        return {**condition.within, **{key: [_label(form.question(key), each) for each in of] for key, of in chosen}}
+        groups = {"any-of": [self._condition(group, form) for group in condition.any_of]} if condition.any_of else {}
+        return {
+            **condition.within,
+            **groups,
+            **{key: [_label(form.question(key), each) for each in of] for key, of in chosen},
+        }
 
     def compare(self, old: Any, new: Any, labels: tuple[str, ...], key: str) -> Iterator[Change]:
         label = " › ".join(labels)

@@ -10,6 +10,7 @@ from typing import Any, Final, Literal
 import yaml
 
 from gateway.i18n import DEFAULT, Catalogue
+from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import ItemDraft, new_code
 
 Path = tuple[str | int, ...]
@@ -123,7 +124,11 @@ class Editing:
             return
         del parent[path[-1]]
         # a source may not have these empty. An entry of a list stays, because somebody is still typing it
-        if not parent and (len(path) == 2 or path[-2:-1] in (("if",), ("asks",))):
+        if not parent and (
+            len(path) == 2
+            or path[-2:-1] in (("if",), ("asks",))
+            or (path[-3:-2] == ("if",) and str(path[-2]).startswith(ANY_OF))
+        ):
             self.put(path[:-1], None)
 
     def rename(self, path: Path, key: str) -> None:

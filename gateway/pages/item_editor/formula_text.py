@@ -21,6 +21,8 @@ def describe_formula(e: Editing, question: dict[str, Any], earlier: Questions) -
         if title and "." in operand:
             group = _find_question(operand.partition(".")[0], earlier)
             title = e.t("editor.total-of", rows=chinese(group.get("title")), column=title)
+        elif "rows" in _find_question(operand, earlier):
+            title = e.t("editor.count-of", rows=title)
         words.append(title or operand)
     return f"= {_SIGNS[kind_of(question)].join(words)}" if words else ""
 

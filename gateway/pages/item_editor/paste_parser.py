@@ -35,6 +35,8 @@ _KINDS: Final = {
     "开户银?行$": {"list": "banks"},
     "国籍|国家$": {"list": "countries"},
     "民族$": {"kind": "ethnicity"},
+    "起止年月$": {"kind": "month-period"},
+    "年月$|月份$": {"kind": "month"},
     "起止|期限$|租期$": {"kind": "period"},
     "日期$|时间$|有效期至$": {"kind": "date"},
     "额$|资本$|资金$|收入$|费用$|租金$|预算$": {"kind": "amount"},
@@ -82,8 +84,8 @@ def question_in(line: str) -> dict[str, Any]:
         question["rows"] = {new_code("q"): question_in(each) for each in entries}
     elif entries == ["是", "否"]:
         question["kind"] = "yes-no"
-    elif len(entries) == 1 and re.fullmatch(r"年[\s_]*月[\s_]*日", entries[0]):
-        question["kind"] = "date"
+    elif len(entries) == 1 and re.fullmatch(r"年[\s_]*月[\s_]*日?", entries[0]):
+        question["kind"] = "date" if "日" in entries[0] else "month"
     elif len(entries) > 1 or is_several or question["title"] == "性别":
         labels = entries or ([] if is_several else ["男", "女"])
         question["choices"] = {choice_code(label): label for label in labels if label != "其他"}

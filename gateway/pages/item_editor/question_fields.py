@@ -20,8 +20,9 @@ KINDS: Final = {
     "rows": "rows row min max",
     "number": "unit min max",
     **dict.fromkeys(("amount", "decimal"), "unit min max decimals"),
-    **dict.fromkeys(("date", "period"), "not_after"),
-    **dict.fromkeys(("day-time", "time-period", "phone", "id-number", "credit-code", "email", "postal-code"), ""),
+    **dict.fromkeys(("date", "period", "month", "month-period"), "not_after not_past"),
+    **dict.fromkeys(("day-time", "time-period"), "not_past"),
+    **dict.fromkeys(("phone", "id-number", "credit-code", "email", "postal-code"), ""),
     **dict.fromkeys(("bank-card", "bank-account", "ethnicity"), ""),
     "code": "length letters",
     "list": "list other",
@@ -35,7 +36,7 @@ KNOWN: Final = (
 )
 _OF_ANY_KIND: Final = ("title", "reworded", "hint", "optional", "if")
 _INPUTS: Final[dict[str, Kind]] = {
-    "other": "flag", "unit": "text", "length": "number", "letters": "flag",
+    "other": "flag", "unit": "text", "length": "number", "letters": "flag", "not_past": "flag",
     "row": "text", "min": "number", "max": "number", "decimals": "number",
 }  # fmt: skip
 _RARE: Final = ("row", "min", "max", "decimals")
@@ -142,6 +143,8 @@ def _operands(e: Editing, path: Path, earlier: Questions) -> Iterator[Field]:
     for code, question in earlier.items():
         title = chinese(question.get("title"))
         numbers |= {code: title} if kind_of(question) in NUMBERS else {}
+        if kind_of(question) == "rows":
+            numbers[code] = e.t("editor.count-of", rows=title)
         for name, column in question.get("rows", {}).items():
             if isinstance(column, dict) and kind_of(column) in NUMBERS:
                 numbers[f"{code}.{name}"] = e.t("editor.total-of", rows=title, column=chinese(column.get("title")))

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from functools import partial
 from typing import Any, Final
 
-from gateway.pages.item_editor.conditions import all_questions, kind_of, questions_at
+from gateway.pages.item_editor.conditions import PERIODS, all_questions, kind_of, questions_at
 from gateway.pages.item_editor.fields import Editing, Field, Path, Refused
 
 MAX_COUNTED: Final = 5
@@ -100,6 +100,6 @@ def _name_answers(e: Editing, path: Path) -> list[str]:
 
 
 def _expand(name: str, question: dict[str, Any]) -> list[str]:
-    if kind_of(question) in ("period", "time-period"):
+    if kind_of(question) in PERIODS:
         return [f"{name}_from", f"{name}_to"]
     return [] if kind_of(question) == "rows" else [name]

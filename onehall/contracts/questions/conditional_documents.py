@@ -18,7 +18,10 @@ TITLE: Final = {"zh-Hans": "办理情形", "zh-Hant": "辦理情形", "en": "You
 def has_conditions(item: Mapping[str, Any]) -> bool:
     if held_licence.is_in(item):
         return True
-    return any(not each.keys().isdisjoint(("only_if", "only_within", "for_each")) for each in item.get("documents", ()))
+    return any(
+        not each.keys().isdisjoint(("only_if", "only_within", "only_any", "for_each"))
+        for each in item.get("documents", ())
+    )
 
 
 def form_of(item: Mapping[str, Any]) -> Form:

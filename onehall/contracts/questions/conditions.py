@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any, Final, Protocol
 
 from onehall.contracts.questions.decimals import number_of
 
 _DAY: Final = re.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:T[0-9]{2}:[0-9]{2})?")
+
+ANY_OF: Final = "any-of"
+"""In the `if` of a source, the key of tests of which one is enough. No question has a hyphen in its name."""
 
 
 class Answers(Protocol):
@@ -24,31 +27,71 @@ class Condition:
     """The values of which a question must have one. Of several choices, any one is enough."""
     within: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     """The bounds `from` and `to` of a number or a day. Both are inclusive."""
+    any_of: tuple[Condition, ...] = ()
+    """Groups of tests. In each group, one test is enough."""
+
+    @classmethod
+    def of(cls, part: Mapping[str, Any], prefix: str = "") -> Condition:
+        """Read the keys `if`, `within` and `any`, which begin with `x-show-` in a field and with `only_` elsewhere."""
+        groups = tuple(map(cls.of, part.get(f"{prefix}any", ())))
+        return cls(part.get(f"{prefix}if", {}), part.get(f"{prefix}within", {}), groups)
 
     @classmethod
     def of_field(cls, schema: Mapping[str, Any]) -> Condition:
-        return cls(schema.get("x-show-if", {}), schema.get("x-show-within", {}))
+        return cls.of(schema, "x-show-")
+
+    def as_keys(self, prefix: str = "") -> dict[str, Any]:
+        parts = {"if": self.one_of, "within": self.within, "any": [group.as_keys() for group in self.any_of]}
+        return {prefix + key: tests for key, tests in parts.items() if tests}
+
+    def rename(self, new_name: Callable[[str], str]) -> Condition:
+        return Condition(
+            {new_name(name): values for name, values in self.one_of.items()},
+            {new_name(name): bounds for name, bounds in self.within.items()},
+            tuple(group.rename(new_name) for group in self.any_of),
+        )
 
     @classmethod
     def of_entry(cls, entry: Mapping[str, Any]) -> Condition:
         """Read the condition of a step, or of what fails it."""
-        return cls(entry.get("only_if", {}), entry.get("only_within", {}))
+        return cls.of(entry, "only_")
 
     def __bool__(self) -> bool:
-        return bool(self.one_of or self.within)
+        return bool(self.one_of or self.within or self.any_of)
 
     @property
     def names(self) -> tuple[str, ...]:
-        return (*self.one_of, *self.within)
+        return (*self.one_of, *self.within, *(name for group in self.any_of for name in group.names))
 
     def without(self, names: Collection[str]) -> Condition:
-        one_of = {name: values for name, values in self.one_of.items() if name not in names}
-        return Condition(one_of, {name: bounds for name, bounds in self.within.items() if name not in names})
+        """Return what is left if the tests of these questions are met."""
+        return Condition(
+            {name: values for name, values in self.one_of.items() if name not in names},
+            {name: bounds for name, bounds in self.within.items() if name not in names},
+            tuple(group for group in self.any_of if not any(name in names for name in group.names)),
+        )
+
+    def decide(self, answers: Answers, names: Collection[str]) -> Condition | None:
+        """Return what is left once these questions have their final answers, or None if it can no longer be met."""
+        if not all(is_met for name, is_met in self._test(answers) if name in names):
+            return None
+        groups = tuple(
+            group.without(names)
+            for group in self.any_of
+            if not any(is_met for name, is_met in group._test(answers) if name in names)
+        )
+        return replace(self.without(names), any_of=groups) if all(groups) else None
 
     def is_met(self, answers: Answers) -> bool:
-        return all(_is_one_of(answers.get(name), values) for name, values in self.one_of.items()) and all(
-            _is_within(answers.get(name), bounds) for name, bounds in self.within.items()
-        )
+        if not all(is_met for _, is_met in self._test(answers)):
+            return False
+        return all(any(is_met for _, is_met in group._test(answers)) for group in self.any_of)
+
+    def _test(self, answers: Answers) -> Iterator[tuple[str, bool]]:
+        for name, values in self.one_of.items():
+            yield name, _is_one_of(answers.get(name), values)
+        for name, bounds in self.within.items():
+            yield name, _is_within(answers.get(name), bounds)
 
 
 @dataclass(frozen=True, slots=True)

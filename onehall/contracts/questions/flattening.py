@@ -63,6 +63,8 @@ def _cell_schema(cell: Answer, row: Row, form: Form) -> dict[str, Any]:
         own = {key(name): test for name, test in schema.get(keyword, {}).items()}
         if tests := row.group.schema.get(keyword, {}) | own:
             schema[keyword] = tests
+    if groups := row.group.asked_if.any_of + cell.question.asked_if.rename(key).any_of:
+        schema["x-show-any"] = [group.as_keys() for group in groups]
     schema |= {keyword: key(schema[keyword]) for keyword in ("x-document", "x-until") if keyword in schema}
     schema |= {keyword: [*map(key, schema[keyword])] for keyword in ("x-not-after", "x-unlike") if keyword in schema}
     if computed := cell.question.computed:

@@ -23,7 +23,7 @@ Provider = Literal["applicant", "department", "platform"]
 ID_CARD: Final = "resident-identity-card"
 BUSINESS_LICENCE: Final = "company-licence"
 
-_DOCUMENT_RULES: Final = ("only_if", "only_within", "required_then", "for_each")
+_DOCUMENT_RULES: Final = ("only_if", "only_within", "only_any", "required_then", "for_each")
 
 
 def cell_key(group: str, row_id: str, column: str) -> str:
@@ -106,7 +106,7 @@ class Document:
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> Document:
-        asked_if = Condition(described.get("only_if", {}), described.get("only_within", {}))
+        asked_if = Condition.of_entry(described)
         return cls(described["code"], described, asked_if, described.get("for_each"))
 
     @property
@@ -388,10 +388,18 @@ class Scope:
         if "." in operand:
             return self._total(operand)
         answer = self.get(operand)
+        if (question := self._questions.get(operand)) and question.kind == "rows":
+            return self._count_rows(operand, answer)
         if answer in (None, ""):
             return self._gaps.get(operand) or self._gap_if_blank(operand)
         number = decimals.number_of(answer)
         return Gap.PENDING if number is None else number
+
+    def _count_rows(self, name: str, rows: object) -> Value:
+        if rows and isinstance(rows, list):
+            return Decimal(len(rows))
+        gap = self._gaps.get(name) or self._gap_if_blank(name)
+        return Decimal(0) if gap is Gap.LEFT_OUT else gap
 
     def _gap_if_blank(self, name: str) -> Gap:
         question = self._questions.get(name)

@@ -26,6 +26,7 @@ Kind = Literal[
     "list",
     "date",
     "day-time",
+    "month",
     "amount",
     "decimal",
     "phone",

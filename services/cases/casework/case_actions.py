@@ -229,10 +229,10 @@ def _apply_answer(
 def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, Any]:
     """Save the corrected form, and return the details for the history. `item` is the version under which the case was
     filed, not the newest one."""
-    if item.form.groups:
-        validation.require_row_ids(form, store.load_form(tx.session, case.number), item.validator)
+    filed = store.load_form(tx.session, case.number) if item.form.groups or item.validator.refuses_past_days else {}
+    validation.require_row_ids(form, filed, item.validator)
     form = validation.as_filed(form, item.validator)
-    validation.require_valid(form, item.validator)
+    validation.require_valid(form, item.validator, filed)
     licence_choices.require_choice(tx, item, case, form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))

@@ -29,6 +29,9 @@ class NewKeys:
     of_question: tuple[str, ...] = ()
     """Keywords of any question: in the form, its rows, the record of a step, or what is granted."""
     formats: tuple[str, ...] = ()
+    kinds: tuple[str, ...] = ()
+    counts_rows: bool = False
+    """Whether a formula may name a group, for its number of rows."""
     type_prefixes: tuple[str, ...] = ()
     """What the codes of new shipped document types begin with."""
 
@@ -46,15 +49,17 @@ NEW_KEYS: Final = {
     "0.6.0": NewKeys(
         of_item=(
             *("handling", "agents", "guide.audience", "steps.in_person"),
-            *("steps.only_if", "steps.only_within", "steps.not_passed"),
+            *("steps.only_if", "steps.only_within", "steps.only_any", "steps.not_passed"),
             "documents.holder",
             "documents.may_be_absent",
-            *("result.annex", "result.collection", "result.validity"),
+            *("result.annex", "result.collection", "result.validity", "documents.only_any"),
             "result.effect",
             "verified_identity",
         ),
-        of_question=("x-convert-units", "x-identifies", "x-list-other", "x-reworded"),
+        of_question=("x-convert-units", "x-identifies", "x-list-other", "x-reworded", "x-not-past", "x-show-any"),
         type_prefixes=("cn-",),
+        kinds=("month",),
+        counts_rows=True,
     ),
 }
 
@@ -128,8 +133,10 @@ def _find_keys(description: Description, keys: NewKeys) -> Iterator[str]:
             yield f"$.documents[{index}].proofs"
     for path, question, _ in walk_questions(description):
         yield from (f"{path}.{keyword}" for keyword in keys.of_question if keyword in question.schema)
-        if question.schema.get("format") in keys.formats:
+        if question.schema.get("format") in keys.formats or question.kind in keys.kinds:
             yield path
+        if keys.counts_rows and question.computed and _arrays_of(description).intersection(question.computed[1]):
+            yield f"{path}.x-computed"
 
 
 def _find_key(part: object, names: list[str], path: str) -> Iterator[str]:

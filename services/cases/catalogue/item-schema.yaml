@@ -182,6 +182,7 @@ properties:
         # clients which do not know these keys never demand it, and `required_then` says whether it is required
         only_if: {$ref: "#/$defs/one_of"}
         only_within: {$ref: "#/$defs/within"}
+        only_any: {$ref: "#/$defs/any_of"}
         for_each: {type: string}
         required_then: {type: boolean}
   steps:
@@ -226,6 +227,7 @@ properties:
         # cases with other answers skip it
         only_if: {$ref: "#/$defs/one_of"}
         only_within: {$ref: "#/$defs/within"}
+        only_any: {$ref: "#/$defs/any_of"}
         # with these answers in its record, an approval needs a reason
         not_passed:
           type: object
@@ -233,6 +235,7 @@ properties:
           properties:
             only_if: {$ref: "#/$defs/one_of"}
             only_within: {$ref: "#/$defs/within"}
+            only_any: {$ref: "#/$defs/any_of"}
         # what staff fill in before they complete it
         form:
           type: object
@@ -572,6 +575,16 @@ $defs:
       additionalProperties: false
       minProperties: 1
       properties: {from: {type: string}, to: {type: string}}
+  # groups of tests. In each group, one test is enough
+  any_of:
+    type: array
+    minItems: 1
+    maxItems: 10
+    items:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      properties: {if: {$ref: "#/$defs/one_of"}, within: {$ref: "#/$defs/within"}}
   row:
     required: [type, additionalProperties, properties, x-order]
     properties:
@@ -595,14 +608,14 @@ $defs:
       items: {type: object, if: {required: [enum]}, else: {$ref: "#/$defs/row"}}
       maxItems: {type: integer, minimum: 1, maximum: 200}
       # only for the kinds that JSON Schema has no keyword for (onehall/contracts/questions)
-      x-kind: {enum: [amount, decimal, day-time, rows]}
+      x-kind: {enum: [amount, decimal, day-time, month, rows]}
       x-row-title: {$ref: "#/$defs/languages"}
       # of an amount or a decimal: its decimal places (2 by default), its limits and its unit
       x-decimals: {type: integer, minimum: 0, maximum: 6}
       x-minimum: {$ref: "#/$defs/decimal"}
       x-maximum: {$ref: "#/$defs/decimal"}
       x-unit: {$ref: "#/$defs/languages"}
-      # an operand is a question, `group.column` for the total of a column, or a constant. A share is in per cent
+      # an operand is a question, `group.column` for the total of a column, a group for its number of rows, or a constant. A share is in per cent
       x-computed:
         type: object
         additionalProperties: false
@@ -626,6 +639,9 @@ $defs:
       # a conditional question needs an answer whenever it is asked
       x-required: {type: boolean}
       x-show-within: {$ref: "#/$defs/within"}
+      x-show-any: {$ref: "#/$defs/any_of"}
+      # the day or month is not over when it is entered
+      x-not-past: {type: boolean}
       x-title: {$ref: "#/$defs/languages"}
       x-hint: {$ref: "#/$defs/languages"}
       x-labels: {type: object, additionalProperties: {$ref: "#/$defs/languages"}}
@@ -685,4 +701,5 @@ $defs:
       x-known: false
       x-show-if: false
       x-show-within: false
+      x-show-any: false
       x-shown-by: false

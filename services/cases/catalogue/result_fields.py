@@ -41,7 +41,7 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:
     """Return whether the field takes a text or a number, as opposed to a choice or a date."""
-    return kind_of(field) not in ("yes-no", "choice", "choices", "list", "date", "day-time", "rows")
+    return kind_of(field) not in ("yes-no", "choice", "choices", "list", "date", "day-time", "month", "rows")
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:

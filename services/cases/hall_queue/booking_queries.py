@@ -13,6 +13,7 @@ from sqlalchemy import select
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
 from services.cases.casework.case_file import get_case_file
 from services.cases.core import draft_access
@@ -126,7 +127,7 @@ def _documents(item: Mapping[str, Any], state: Mapping[str, Any] | None) -> list
         status |= dict.fromkeys(state["missing"], "bring") | dict.fromkeys(state["fetched"], "fetched")
     documents: list[BookedDocument] = []
     for each in item.get("documents", ()):
-        is_certain = each.get("required") and (state or not (each.get("only_if") or each.get("only_within")))
+        is_certain = each.get("required") and (state or not Condition.of_entry(each))
         usual = "bring" if is_certain and each.get("source", "applicant") == "applicant" else "if-needed"
         documents.append({"name": each["name"], "status": status.get(each["code"], usual)})
     return documents

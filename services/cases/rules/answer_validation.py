@@ -13,14 +13,25 @@ from onehall.contracts.identity_documents import ID_NUMBER, KINDS, spelled
 from onehall.contracts.questions import ROW_ID, Answer, decimals
 from onehall.contracts.questions.arithmetic import Gap
 from onehall.contracts.questions.question import DECIMALS
+from onehall.contracts.typed_forms import TIME_PARSERS
 from services.cases.rules.case_number import filing_day
 
 NOT_ASKED = "x-show-if"
 NOT_AFTER = "x-not-after"
+NOT_PAST = "x-not-past"
 DOCUMENT = "x-document"
 TODAY = "today"
 NOT_COMPUTABLE = "computable"
-_ABOUT_OTHER_FIELDS = (NOT_ASKED, "x-show-within", "x-required", "x-computed", "readOnly", "x-until")
+_ABOUT_OTHER_FIELDS = (
+    NOT_ASKED,
+    "x-show-within",
+    "x-show-any",
+    NOT_PAST,
+    "x-required",
+    "x-computed",
+    "readOnly",
+    "x-until",
+)
 
 
 def has_rules(field: Mapping[str, Any]) -> bool:
@@ -61,6 +72,15 @@ def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[
         (end := field.get("x-until")) and _is_moment(given) and _is_moment(siblings.get(end)) and siblings[end] < given
     ):
         yield [end], "x-not-before", given
+    if answer.is_asked and _is_past(field, given):
+        yield [name], NOT_PAST, True
+
+
+def _is_past(field: Mapping[str, Any], given: object) -> bool:
+    """Today and this month are not past, whatever the time of day."""
+    if not field.get(NOT_PAST) or not _is_moment(given):
+        return False
+    return given < filing_day(clock.now()).isoformat()[: len(given)]
 
 
 def has_unchecked_limit(answer: Answer) -> bool:
@@ -97,8 +117,8 @@ def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str
         return None
     if "x-list" in field and given not in shared_option_lists.of_field(field):
         return "x-list", field["x-list"]
-    if field.get("x-kind") == "day-time" and typed.day_time(given) != given:
-        return "format", "day-time"
+    if (parse := TIME_PARSERS.get(field.get("x-kind", ""))) and parse(given) != given:
+        return "format", field["x-kind"]
     return _broken_by_decimal(field, given) if field.get("x-kind") in DECIMALS else None
 
 
@@ -113,7 +133,7 @@ def _broken_by_decimal(field: Mapping[str, Any], given: str) -> tuple[str, Any] 
 
 
 def _is_moment(value: object) -> TypeGuard[str]:
-    return isinstance(value, str) and (is_day(value) or typed.day_time(value) == value)
+    return isinstance(value, str) and (is_day(value) or value in (typed.day_time(value), typed.month(value)))
 
 
 def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:

@@ -21,7 +21,13 @@ from onehall.contracts.identity_documents import recognized
 from onehall.contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
 from onehall.contracts.questions.form import FiledApplication
 from onehall.contracts.telephones import telephone
-from services.cases.rules.answer_validation import NOT_COMPUTABLE, broken_rules, has_rules, has_unchecked_limit
+from services.cases.rules.answer_validation import (
+    NOT_COMPUTABLE,
+    NOT_PAST,
+    broken_rules,
+    has_rules,
+    has_unchecked_limit,
+)
 from services.cases.rules.answer_validation import is_day as is_day
 from services.cases.rules.counted_answers import COUNTS_ONCE, find_repeated_cells
 
@@ -170,6 +176,14 @@ class FormValidator:
     def computes(self) -> bool:
         return any(each.computed for top in self.form.questions.values() for each in (top, *top.columns.values()))
 
+    @cached_property
+    def refuses_past_days(self) -> bool:
+        return any(
+            question.schema.get(NOT_PAST)
+            for top in self.form.questions.values()
+            for question in (top, *top.columns.values())
+        )
+
     def too_long(self, answers: object) -> list[ValidationError]:
         """Return an error for each array above its limit. This is checked first, because it bounds all other work."""
         return [
@@ -268,17 +282,22 @@ def require_row_ids(form: object, stored: Mapping[str, Any], validator: FormVali
             raise InvalidInput([field_error(f"/form/{group.name}/{ids.index(None)}/id", "required", True)])
 
 
-def require_valid(form: object, validator: FormValidator) -> str:
-    """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`."""
+def require_valid(form: object, validator: FormValidator, filed: Mapping[str, Any] | None = None) -> str:
+    """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`.
+
+    A day that is the same as in the `filed` form may have passed since.
+    """
     if validator.too_long(form):
         raise InvalidInput(errors_in(form, validator))
     canonical = require_storable(form, "/form", validator.max_bytes)
-    if errors := errors_in(form, validator):
+    if errors := errors_in(form, validator, filed=filed):
         raise InvalidInput(errors)
     return canonical
 
 
-def errors_in(form: object, validator: FormValidator, at: str = "/form") -> list[Fault]:
+def errors_in(
+    form: object, validator: FormValidator, at: str = "/form", filed: Mapping[str, Any] | None = None
+) -> list[Fault]:
     """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
     # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
     # pointer
@@ -287,6 +306,11 @@ def errors_in(form: object, validator: FormValidator, at: str = "/form") -> list
         for error in validator.iter_errors(form)
         for each in _convert_error(error, at)
     }
+    if filed and isinstance(form, dict) and any(rule == NOT_PAST for _, rule in found):
+        before = {answer.key: answer.value for answer in validator.form.walk(filed)}
+        for answer in validator.form.walk(form):
+            if answer.value == before.get(answer.key):
+                found.pop((at + answer.pointer, NOT_PAST), None)
     return list(found.values())[:MAX_ERRORS]
 
 

@@ -77,7 +77,8 @@ def test_conditions_agree_with_the_table_of_cases(page: Page) -> None:
         )
         one_of = attribute({name: posted_values(values) for name, values in case["one_of"].items()})
         forms.append(
-            f"{inputs}<fieldset data-show-if={one_of} data-show-within={attribute(case['within'])}></fieldset>"
+            f"{inputs}<fieldset data-show-if={one_of} data-show-within={attribute(case['within'])}"
+            f" data-show-any={attribute(case.get('any', []))}></fieldset>"
         )
     show_forms(page, forms)
     shown = page.locator("fieldset").evaluate_all("parts => parts.map(part => !part.hidden)")

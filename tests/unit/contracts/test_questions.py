@@ -18,7 +18,7 @@ FIRST, SECOND = company_answers()["holders"]
 
 def test_conditions_follow_the_table_that_the_browser_follows() -> None:
     cases = json.loads((ROOT / "tests/support/cases/condition_cases.json").read_text())
-    found = {each["name"]: Condition(each["one_of"], each["within"]).is_met(each["answers"]) for each in cases}
+    found = {each["name"]: Condition.of(each | {"if": each["one_of"]}).is_met(each["answers"]) for each in cases}
     assert found == {each["name"]: each["is_met"] for each in cases}
 
 

@@ -116,6 +116,7 @@ KEY_PREFIXES = (
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
     "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",
+    "editor.if-", "editor.or-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     "key-figure.", "trend.", "sheet-name.",

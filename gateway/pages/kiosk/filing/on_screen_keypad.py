@@ -35,8 +35,8 @@ def keys_of(item: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -
     if field.control != "text":
         return None
     match field.kind:
-        case "date":
-            return Keys("digits", 8, "4 2 2", "-")
+        case "date" | "month":
+            return Keys("digits", 8, "4 2 2", "-") if field.kind == "date" else Keys("digits", 6, "4 2", "-")
         case "day-time":
             return Keys("digits", 12, "4 2 2 2 2", "-- :")
         case "bank-card":

@@ -36,7 +36,8 @@ def merged_field(uses: Sequence[Use]) -> dict[str, Any]:
         if all(name in each.one_of for each in others)
     }
     within = {name: test for name, test in first.within.items() if all(e.within.get(name) == test for e in others)}
-    shown = {key: tests for key, tests in zip(CONDITIONS, (one_of, within), strict=True) if tests}
+    groups = tuple(group for group in first.any_of if all(group in other.any_of for other in others))
+    shown = Condition(one_of, within, groups).as_keys("x-show-")
     return field | stricter_limits(field, uses) | shown
 
 
@@ -50,8 +51,9 @@ def stricter_limits(field: Mapping[str, Any], uses: Sequence[Use]) -> dict[str, 
     }
     if pattern := next((each["pattern"] for each in schemas if "pattern" in each), None):
         limits["pattern"] = pattern
-    if any(schema.get("x-identifies") for schema in schemas):
-        limits["x-identifies"] = True
+    for flag in ("x-identifies", "x-not-past"):
+        if any(schema.get(flag) for schema in schemas):
+            limits[flag] = True
     if "enum" in field:
         limits["enum"] = [value for value in field["enum"] if all(value in e.get("enum", [value]) for e in schemas)]
         limits["x-labels"] = {value: text for value, text in field["x-labels"].items() if value in limits["enum"]}
@@ -60,7 +62,8 @@ def stricter_limits(field: Mapping[str, Any], uses: Sequence[Use]) -> dict[str, 
 
 def both(one: Condition, other: Condition) -> Condition:
     common = {name: [v for v in values if v in one.one_of.get(name, values)] for name, values in other.one_of.items()}
-    return Condition({**one.one_of, **common}, {**one.within, **other.within})
+    groups = (*one.any_of, *(group for group in other.any_of if group not in one.any_of))
+    return Condition({**one.one_of, **common}, {**one.within, **other.within}, groups)
 
 
 def as_schema(condition: Condition, fields: Mapping[str, Any]) -> dict[str, Any]:

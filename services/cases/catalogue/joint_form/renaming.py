@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
+from onehall.contracts.questions.conditions import Condition
+
 Rename = Callable[[str], str]
 
 PARTNERS: Final = ("x-document", "x-until")
 """Keywords that name the other half of one fact: the kind of an ID document, or the end of a period."""
-CONDITIONS: Final = ("x-show-if", "x-show-within")
+CONDITIONS: Final = ("x-show-if", "x-show-within", "x-show-any")
 COMPARISONS: Final = ("x-not-after", "x-unlike")
 
 
@@ -22,7 +24,7 @@ def renamed_field(schema: Mapping[str, Any], rename: Rename) -> dict[str, Any]:
     field = {key: value for key, value in schema.items() if key != "x-shown-by"}
     field |= {key: rename(field[key]) for key in PARTNERS if key in field}
     field |= {key: [*map(rename, field[key])] for key in COMPARISONS if key in field}
-    field |= {key: {rename(name): test for name, test in field[key].items()} for key in CONDITIONS if key in field}
+    field |= Condition.of_field(field).rename(rename).as_keys("x-show-")
     if "x-computed" in field:
         field["x-computed"] = {key: [*map(operand, each)] for key, each in field["x-computed"].items()}
     if columns := field.get("items", {}).get("properties"):

@@ -58,5 +58,5 @@ def _list_situations(item: ServiceItem) -> list[str | None]:
 
 def _is_always_asked(document: Document, situation: str | None) -> bool:
     if set(document.asked_if.names) == {SITUATION}:
-        return situation in document.described["only_if"][SITUATION]
+        return document.asked_if.is_met({SITUATION: situation})
     return not document.depends_on_answers

@@ -6,11 +6,12 @@ Everything that has a meaning is in the source's ordinary keys. What differs onl
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
 from onehall.contracts.questions import Form, Question
+from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.questions.question import DECIMALS, questions_of
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source, compile_item
@@ -97,7 +98,8 @@ def _is_rule_of(question: Question, rule: Any) -> bool:
         case {"if": {"required": names, "properties": tests, **more}, "then": then, **rest} if not (more or rest):
             spellings = {n: [{"enum": v}, *({"const": each} for each in v if len(v) == 1)] for n, v in shown.items()}
             is_same = set(names) == set(tests) == set(shown) and all(tests[n] in spellings[n] for n in shown)
-            return is_same and not question.asked_if.within and then == {"required": [question.name]}
+            is_simple = not (question.asked_if.within or question.asked_if.any_of)
+            return is_same and is_simple and then == {"required": [question.name]}
     return False
 
 
@@ -108,7 +110,9 @@ def _asks(schema: Mapping[str, Any]) -> dict[str, Any]:
 def _question(question: Question, example: Any, *, is_required: bool = False) -> dict[str, Any]:
     field = {key: value for key, value in question.schema.items() if key != "x-required"}
     short = {key: field[keyword] for key, keyword in KEYWORDS.items() if keyword in field}
-    short |= _keys_of_kind(question, example) | _condition(field.get("x-show-if"), field.get("x-show-within"))
+    short |= _keys_of_kind(question, example) | _condition(
+        field.get("x-show-if"), field.get("x-show-within"), field.get("x-show-any", ())
+    )
     if not (is_required or question.is_required or question.computed):
         short["optional"] = True
     for key, keyword in zip(("min", "max"), _LIMITS.get(short.get("kind", question.kind), ()), strict=False):
@@ -154,9 +158,13 @@ def _field_of(question: dict[str, Any]) -> dict[str, Any]:
     return dict(with_all_languages(field, item_schema()["$defs"]["field"]))
 
 
-def _condition(one_of: dict[str, list[Any]] | None, within: dict[str, Any] | None) -> dict[str, Any]:
+def _condition(
+    one_of: dict[str, list[Any]] | None, within: dict[str, Any] | None, groups: Sequence[Any] = ()
+) -> dict[str, Any]:
     tests = {name: values[0] if len(values) == 1 else values for name, values in (one_of or {}).items()}
-    return {"if": tests | (within or {})} if one_of or within else {}
+    for number, group in enumerate(groups):
+        tests[f"{ANY_OF}-{number}" if number else ANY_OF] = _condition(group.get("if"), group.get("within"))["if"]
+    return {"if": tests | (within or {})} if tests or within else {}
 
 
 def _documents(source: Source) -> Source:
@@ -165,7 +173,7 @@ def _documents(source: Source) -> Source:
     documents = {}
     for each in map(dict, source["documents"]):
         is_required = each.pop("required") | each.pop("required_then", False)
-        each |= _condition(each.pop("only_if", None), each.pop("only_within", None))
+        each |= _condition(each.pop("only_if", None), each.pop("only_within", None), each.pop("only_any", ()))
         documents[each.pop("code")] = each
         each |= {} if is_required else {"optional": True}
         for key, default in (("source", "applicant"), ("electronic", True)):
@@ -186,9 +194,11 @@ def _steps(source: Source) -> Source:
         if _rules_of(step.get("form", {})):
             return source
         short = {key: value for key, value in step.items() if key not in ("role", "next", "form")}
-        short |= _condition(short.pop("only_if", None), short.pop("only_within", None))
+        short |= _condition(short.pop("only_if", None), short.pop("only_within", None), short.pop("only_any", ()))
         if not_passed := short.get("not_passed"):
-            short["not_passed"] = _condition(not_passed.get("only_if"), not_passed.get("only_within"))
+            short["not_passed"] = _condition(
+                not_passed.get("only_if"), not_passed.get("only_within"), not_passed.get("only_any", ())
+            )
         short |= {} if step["role"] == "officer" else {"by": step["role"]}
         own.append(short | ({"asks": _asks(step["form"])} if "form" in step else {}))
     compiled = with_all_languages(compile_steps(own), item_schema()["properties"]["steps"])

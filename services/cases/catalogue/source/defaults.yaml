@@ -48,9 +48,11 @@ kinds:
   ethnicity: {type: string}
   bank-card: {type: string, format: bank-card, maxLength: 19, example: "6222020200112233446"}
   day-time: {type: string, x-kind: day-time, maxLength: 16, example: "2025-03-01T08:30"}
+  month: {type: string, x-kind: month, maxLength: 7, example: "2025-03"}
   # each becomes two questions
   period: {}
   time-period: {}
+  month-period: {}
 # the kinds that follow from other keys than `kind`
 implied_kinds:
   rows: {type: array, x-kind: rows}

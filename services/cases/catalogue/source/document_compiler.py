@@ -58,7 +58,7 @@ def _compile_document(code: str, own: dict[str, Any], service: ServiceContext, l
         link = Link(tuple(own.get("proofs", ())), own["holder"])
     document = {"code": code, "required": not own.pop("optional", False), "source": "applicant", "electronic": True}
     document |= compile_condition(own.pop("if", {}), "only_if", "only_within") | own
-    if document.keys() & {"only_if", "only_within", "for_each"}:
+    if document.keys() & {"only_if", "only_within", "only_any", "for_each"}:
         document = {"required_then": document["required"]} | document | {"required": False}
     if document["source"] == "applicant":
         if document_name_detection.is_form(name):

@@ -121,7 +121,7 @@ def path_in_source(source: Source, path: str) -> str:
     path = re.sub(r"\['([^']*)'\]", r".\1", path)
     if found := re.fullmatch(r"\$\.(documents|questions)\[(\d+)\](.*)", path):
         part, index, rest = found.groups()
-        rest = re.sub("only_if|only_within", "if", rest)
+        rest = re.sub("only_if|only_within|only_any", "if", rest)
         return f"$.{part}.{list(source[part])[int(index)]}{rest}" if isinstance(source.get(part), dict) else path
     if (found := re.fullmatch(r"\$\.steps\[(\d+)\](.*)", path)) and is_plain(source.get("steps", ())):
         steps = source.get("steps", [])
@@ -157,7 +157,7 @@ def _path_in_questions(questions: dict[str, Any], path: str) -> str:
     question, keyword = questions[name] if isinstance(questions[name], dict) else {}, rest.partition(".")[0]
     if keyword == "items" and "rows" in question:
         return f".{name}.rows{_path_in_questions(question['rows'], rest)}"
-    if keyword in ("x-show-if", "x-show-within"):
+    if keyword in ("x-show-if", "x-show-within", "x-show-any"):
         return ".if" if "if" in questions and "if" not in question else f".{name}.if"
     keywords = KEYWORDS | dict.fromkeys(OPERATIONS, "x-computed")
     return f".{name}." + next((key for key in question if keywords.get(key) == keyword), rest and f"schema.{rest}")

@@ -100,22 +100,19 @@ class _Part:
     def asked_if(self, name: str) -> Condition:
         """The whole chain of conditions, because another part may show a question that this one hides."""
         own, found = self.questions[name].asked_if, Condition(self.entry.get("only_if", {}))
-        for other in own.names:
+        for other in (*own.one_of, *own.within):
             found = merging.both(found, self.asked_if(other))
-        one_of, within = (
-            {self.names[other]: test for other, test in tests.items() if other in self.names}
-            for tests in (own.one_of, own.within)
-        )
-        return merging.both(found, Condition(one_of, within))  # type: ignore[arg-type]
+        absent = self.questions.keys() - self.names.keys()
+        left = own.decide(self.entry.get("fixed", {}), absent)
+        if left is None:
+            left = own.without(absent)
+        return merging.both(found, left.rename(self.rename))
 
     def is_open(self, name: str) -> bool:
         """Whether the fixed answers leave this question to be asked."""
         fixed, own = self.entry.get("fixed", {}), self.questions[name].asked_if
-        decided = Condition(
-            {other: test for other, test in own.one_of.items() if other in fixed},
-            {other: test for other, test in own.within.items() if other in fixed},
-        )
-        return name not in fixed and decided.is_met(fixed) and all(n in fixed or self.is_open(n) for n in own.names)
+        closed = [other for other in own.names if not self.is_open(other)]
+        return name not in fixed and own.decide(fixed, closed) is not None
 
     def use_of(self, name: str) -> merging.Use:
         question, absent = self.questions[name], self.questions.keys() - self.names.keys()
@@ -320,7 +317,7 @@ class _Proposal:
         rule = {"if": merging.as_schema(condition, self._fields), "then": {"required": [name]}}
         if not condition:
             self._required.append(name)
-        elif not condition.within:
+        elif not (condition.within or condition.any_of):
             self._rules += [] if rule in self._rules else [rule]
         elif condition == Condition.of_field(self._fields[name]):
             # JSON Schema cannot compare amounts. If others ask it, too, the part's own form demands it at the filing

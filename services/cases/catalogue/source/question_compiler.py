@@ -13,6 +13,7 @@ from chassis.domain.builtin_option_lists import ETHNIC_GROUPS
 from chassis.util import yaml_files
 from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
 from onehall.contracts.questions.company import company_answers
+from onehall.contracts.questions.conditions import ANY_OF, Condition
 from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.question_meaning import REWORDED
 from services.cases.catalogue.result_fields import NUMBER
@@ -26,6 +27,7 @@ KEYWORDS: Final = {
     "known": "x-known",
     "unlike": "x-unlike",
     "not_after": "x-not-after",
+    "not_past": "x-not-past",
     "shown_by": "x-shown-by",
     "public": "x-public",
     "list": "x-list",
@@ -35,6 +37,7 @@ KEYWORDS: Final = {
     "identifies": "x-identifies",
 }
 """The keys of a question that become one keyword of its field."""
+_FUTURE_YEAR: Final = "2099"
 _TEN_THOUSAND_YUAN: Final = {"zh-Hans": "万元", "en": "× 10,000 yuan"}
 
 
@@ -72,10 +75,12 @@ def compile_questions(written: Mapping[str, Any], *outer: Mapping[str, Any]) -> 
 
 
 def compile_condition(written: Mapping[str, Any], one_of: str, within: str) -> dict[str, Any]:
-    """Return the tests of an `if` for values and for ranges, under these two keywords."""
+    """Return the tests of an `if` for values and for ranges, under these two keywords, and those of `any-of`."""
     parts: dict[str, Any] = {}
     for name, test in written.items():
-        if isinstance(test, dict):
+        if name.startswith(ANY_OF):
+            parts.setdefault(one_of.removesuffix("if") + "any", []).append(compile_condition(test, "if", "within"))
+        elif isinstance(test, dict):
             parts.setdefault(within, {})[name] = {end: _as_text(bound) for end, bound in test.items()}
         else:
             parts.setdefault(one_of, {})[name] = test if isinstance(test, list) else [test]
@@ -121,7 +126,7 @@ def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[s
             del example[name]
         if question.get("optional") or fields[name].keys() & {"x-computed", NUMBER}:
             continue
-        if fields[name].keys() & {"x-show-if", "x-show-within"}:
+        if Condition.of_field(fields[name]):
             fields[name]["x-required"] = True
         else:
             required.append(name)
@@ -134,7 +139,7 @@ def _standard_rules(fields: dict[str, Any]) -> list[dict[str, Any]]:
     for name, field in fields.items():
         answers = {other: {"enum": values} for other, values in field.get("x-show-if", {}).items()}
         is_simple = "x-show-within" not in field and all("items" not in fields.get(other, ()) for other in answers)
-        if answers and is_simple and field.pop("x-required", False):
+        if answers and is_simple and "x-show-any" not in field and field.pop("x-required", False):
             rules.append({"if": {"required": list(answers), "properties": answers}, "then": {"required": [name]}})
     return rules
 
@@ -162,6 +167,8 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
     field = defaults()["kinds"].get(kind) or defaults()["implied_kinds"][kind]
     field = field | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
     example = _add_keywords_of_kind(field, question, kind)
+    if question.get("not_past") and isinstance(example, str):
+        example = _FUTURE_YEAR + example[len(_FUTURE_YEAR) :]
     field |= compile_condition(question.get("if", {}), "x-show-if", "x-show-within")
     if "unit" in question and kind not in DECIMALS:
         field["x-title"] = with_note(question["title"], question["unit"])

@@ -18,7 +18,8 @@ _KINDS_OF_KEYS: Final = {
     **dict.fromkeys(("min", "max"), ("text", "long-text", "code", "number", *DECIMALS, "several", "rows")),
     "length": ("text", "code"),
     "letters": ("code",),
-    "not_after": ("date", "period"),
+    "not_after": ("date", "period", "month", "month-period"),
+    "not_past": ("date", "period", "month", "month-period", "day-time", "time-period"),
     **dict.fromkeys(("decimals", *OPERATIONS), DECIMALS),
 }
 _NEEDS: Final = {"several": "choices", "other": "choices", "row": "rows"}

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from onehall.contracts.questions.conditions import ANY_OF
 from services.cases.catalogue.source.translations import in_all_languages, with_note
 
 Questions = dict[str, dict[str, Any]]
 
 OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
-_ENDS_OF_PERIODS: Final = {"period": "date", "time-period": "day-time"}
+_ENDS_OF_PERIODS: Final = {"period": "date", "time-period": "day-time", "month-period": "month"}
 _OTHER: Final = {"zh-Hans": "其他", "en": "Other"}
 
 
@@ -29,9 +30,15 @@ def expand(written: Mapping[str, Any]) -> Questions:
     for name, each in written.items():
         if name != "if":
             question = {"title": each} if isinstance(each, str) else each
-            shared = {"if": written["if"] | question.get("if", {})} if "if" in written else {}
+            shared = {"if": _both(written["if"], question.get("if", {}))} if "if" in written else {}
             questions |= _fields_of(name, question | shared)
     return questions
+
+
+def _both(of_section: Mapping[str, Any], own: Mapping[str, Any]) -> dict[str, Any]:
+    """A question's own "or" does not replace that of its section."""
+    shared = {f"{key}-section" if key.startswith(ANY_OF) else key: test for key, test in of_section.items()}
+    return {**shared, **own}
 
 
 def _fields_of(name: str, question: dict[str, Any]) -> Questions:

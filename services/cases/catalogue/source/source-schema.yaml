@@ -82,13 +82,15 @@ $defs:
   if:
     type: object
     minProperties: 1
-    additionalProperties:
+    additionalProperties: &test
       type: [string, boolean, array, object]
       minItems: 1
       items: {type: [string, boolean]}
       minProperties: 1
       additionalProperties: false
       properties: {from: {type: [number, string]}, to: {type: [number, string]}}
+    patternProperties:
+      "^any-of(-[0-9])?$": {type: object, minProperties: 1, propertyNames: {pattern: "^[a-z0-9_]+$"}, additionalProperties: *test}
   # a float has 15 exact digits
   limit: {type: number, minimum: -999999999999999, maximum: 999999999999999}
   operands: {type: array, items: {type: [string, number]}}

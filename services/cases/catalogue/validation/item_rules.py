@@ -268,7 +268,9 @@ def _errors_of_form(description: dict[str, Any]) -> Iterator[tuple[str, Localize
     yield from question_rules.errors_of_schema("$.form", form)
     try:
         example = description["example"]
-        validation.require_valid(validation.as_filed(example, validator) if validator.computes else example, validator)
+        if validator.computes:
+            example = validation.as_filed(example, validator)
+        validation.require_valid(example, validator, filed=example)
     except InvalidInput as error:
         for detail in error.faults:
             yield "$.example", localize("example", **detail)

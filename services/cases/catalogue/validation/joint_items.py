@@ -138,7 +138,7 @@ def _is_answered(joint: Description, part: Part, name: str) -> bool:
     if source is None or source in joint["form"]["required"]:
         return source is not None
     shown = Condition.of_field(joint["form"]["properties"].get(source, {}))
-    return bool(part.only_if) and not shown.within and _is_within(part.only_if, shown.one_of)
+    return bool(part.only_if) and not (shown.within or shown.any_of) and _is_within(part.only_if, shown.one_of)
 
 
 def _other_kind(part: Part, name: str, joint: Description, item: Description) -> str | None:
@@ -188,7 +188,8 @@ def _errors_of_example(joint: Description, parts: list[Part], items: Mapping[str
     for part in asked_of(parts, joint["example"]):
         form = items[part.item]["form"]
         try:
-            validation.require_valid(part.form_of(joint["example"], form), validation.validator(form))
+            example = part.form_of(joint["example"], form)
+            validation.require_valid(example, validation.validator(form), filed=example)
         except InvalidInput as error:
             for detail in error.faults:
                 yield _error(joint, "$.example", "part-example", part=part.item, **detail)

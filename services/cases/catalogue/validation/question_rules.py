@@ -32,8 +32,8 @@ _NO_ROWS: Final = tuple(kind for kind in get_args(Kind) if kind != "rows")
 _SINGLE: Final = tuple(kind for kind in _NO_ROWS if kind != "choices")
 _KINDS_OF_KEYWORD: Final[Mapping[str, tuple[str, ...]]] = {
     **dict.fromkeys(("x-decimals", "x-minimum", "x-maximum", "x-unit", "x-computed"), DECIMALS),
-    "x-kind": (*DECIMALS, "day-time", "rows"),
-    "x-until": _DAYS,
+    "x-kind": (*DECIMALS, "day-time", "month", "rows"),
+    **dict.fromkeys(("x-until", "x-not-past"), (*_DAYS, "month")),
     "x-identifies": _NO_ROWS,
     "x-list": ("list",),
     "x-list-other": ("list",),
@@ -134,6 +134,8 @@ def _lacking(question: Question) -> str | None:
 
 def _errors_of_condition(prefix: str, condition: Condition, questions: Questions) -> Errors:
     """`prefix` is the path of the condition's two keys, up to `if` and `within`."""
+    for group in condition.any_of:
+        yield from ((f"{prefix}any", message) for _, message in _errors_of_condition(prefix, group, questions))
     for name, values in condition.one_of.items():
         read = questions.get(name)
         if not read:
@@ -177,7 +179,7 @@ def _errors_of_operands(json_path: str, question: Question, readable: Form) -> E
     units = {decimals.unit_of(question.schema)} if operation in ("sum", "difference") else set()
     for operand in (each for each in operands if decimals.number_of(each) is None):
         read = readable.question(operand)
-        if read is None or read.kind not in _NUMBERS or "-" in operand:
+        if read is None or read.kind not in (*_NUMBERS, "rows") or "-" in operand:
             yield json_path, localize("operand", field=operand)
         elif operation not in ("product", "quotient"):
             units.add(decimals.unit_of(read.schema))

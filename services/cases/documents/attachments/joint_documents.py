@@ -22,7 +22,7 @@ from services.cases.documents.attachments import domain as attachments
 PartItem = tuple[dict[str, Any], Mapping[str, str]]
 """The description of a part, and the joint codes of its documents."""
 
-_CONDITIONS: Final = ("only_if", "only_within", "required_then")
+_CONDITIONS: Final = ("only_if", "only_within", "only_any", "required_then")
 
 
 def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] | None = None) -> dict[str, Any]:
@@ -68,13 +68,10 @@ def _with_joint_conditions(part: joint_parts.Part, item: dict[str, Any]) -> dict
     def renamed(document: dict[str, Any]) -> dict[str, Any]:
         group = item["form"]["properties"].get(document.get("for_each"), {})
         names = {**part.fields, **{column: column for column in group.get("items", {}).get("properties", ())}}
-        tests = {key: document[key] for key in ("only_if", "only_within") if key in document}
         if not names.keys() >= {*Document.of(document).asked_if.names, *([document["for_each"]] if group else ())}:
             return _undecided(document, part.fields.get(document.get("for_each", "")))
         rows = {"for_each": part.fields[document["for_each"]]} if group else {}
-        return (
-            document | rows | {key: {names[name]: test for name, test in each.items()} for key, each in tests.items()}
-        )
+        return document | rows | Document.of(document).asked_if.rename(names.__getitem__).as_keys("only_")
 
     return (
         item | {"documents": [*map(renamed, item["documents"])]} if conditional_documents.has_conditions(item) else item

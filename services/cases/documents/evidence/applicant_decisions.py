@@ -137,7 +137,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     )
     if item.validator.computes:
         corrected = item.form.asked(corrected)
-    validation.require_valid(corrected, item.validator)
+    validation.require_valid(corrected, item.validator, filed=form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
     more = save_corrected(tx, case, corrected, requested=())
     prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)

@@ -115,7 +115,7 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     if isinstance(form, dict):
         form = handler_id_masking.unmask(handler_id_masking.masked_fields(tx, item), form, before)
     form = validation.as_filed(form, item.validator)
-    validation.require_valid(form, item.validator)
+    validation.require_valid(form, item.validator, filed=before)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
     store.save_form(tx.session, number, part.item, form)
     prefilling.update_mismatches(tx, number, item, form, joint=number)

@@ -270,3 +270,17 @@ def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_d
     assert refusal(office.approve, "pond-change", old) == [("required", True)] * 2
     office.approve("pond-end", old)
     assert office.statuses(old) == ["revoked"]
+
+
+def test_a_changed_licence_keeps_its_days_and_its_annex(cases_database):
+    asks = {
+        "鱼塘": {"use": {"title": "期限", "kind": "month-period"}, "fish": {"title": "鱼", "rows": {"sort": "鱼种"}}}
+    }
+    issues = LICENCE | {"effect": "issues", "annex": ["fish.sort"], "validity": {"from": "use_from", "until": "use_to"}}
+    office = Office(
+        cases_database, [service("pond", issues, asks=asks), service("change", LICENCE | {"effect": "replaces"})]
+    )
+    first = office.approve("pond", None, use_from="2026-05", use_to="2028-02", fish=[{"sort": "草鱼"}])
+    changed = office.do(get_result, office.approve("change", first))
+    assert (changed["valid_from"], changed["valid_until"]) == ("2026-05-01", "2028-02-29")
+    assert changed["annex"][0]["rows"][0][0]["value"] == "草鱼"
