@@ -9,7 +9,7 @@ languages to texts.
 """
 
 from collections.abc import Sequence
-from typing import Any, NotRequired, TypedDict
+from typing import Any, Final, Literal, NotRequired, TypedDict
 
 from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy, Party
@@ -190,6 +190,7 @@ class AttachmentView(TypedDict):
     channel: str
     is_submitted: bool
     is_withheld: NotRequired[bool]
+    is_reused: NotRequired[bool]
     created_at: str
     expires_at: str | None
 
@@ -204,6 +205,34 @@ class DocumentView(TypedDict):
     most: int
     most_bytes: int
     files: list[AttachmentView]
+
+
+Way = Literal["certificate", "register", "request"]
+BY_UPLOAD: Final = "upload"
+"""The choice to hand a document in oneself."""
+
+
+class ChoiceView(TypedDict):
+    """One way to provide a document without an upload. `fields` are what a held certificate states."""
+
+    id: str
+    way: Way
+    is_best: bool
+    paper: str
+    paper_name: dict[str, str]
+    source: str
+    source_name: dict[str, str] | None
+    fields: dict[str, Any]
+    labels: dict[str, Any]
+
+
+class OfferView(TypedDict):
+    """`evidence` has come of the applicant's last choice. If the document `is_settled`, it needs no upload."""
+
+    document: str
+    is_settled: bool
+    choices: list[ChoiceView]
+    evidence: dict[str, Any] | None
 
 
 class DocumentsView(TypedDict):
@@ -221,6 +250,7 @@ class DocumentsView(TypedDict):
     may_be_absent: NotRequired[list[str]]
     absent: NotRequired[dict[str, str]]
     """The applicant's reasons for not having documents."""
+    offers: NotRequired[list[OfferView]]
 
 
 class StepRecordView(TypedDict):

@@ -6,18 +6,23 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+from dataclasses import asdict
 from datetime import UTC, datetime
 from typing import Any
 
 import click
 
 from chassis.config import settings
+from chassis.db.database import Session
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.documents.evidence_sources import agreement_commands, commands, store
+from services.cases.catalogue.links import store as links
+from services.cases.catalogue.registry_kinds import is_single, list_holder_keys
+from services.cases.documents.evidence_sources import agreement_commands, commands, store, type_sources
 from services.cases.documents.evidence_sources.domain import Registry
+from services.cases.documents.evidence_sources.type_sources import TypeSettings
 from services.cases.documents.registries.adapter import NoAnswer, open_registry
 from services.cases.documents.registries.settings import RegistrySettings
 
@@ -33,18 +38,22 @@ def registry() -> None:
 @click.option("--url", required=True, help="Its address, without /oauth/token and /v1/evidence.")
 @click.option("--client-id", default="onehall", show_default=True, help="Our client at the register.")
 @click.option("--kind", "kinds", multiple=True, required=True, help="A kind of evidence that it has. May be repeated.")
-def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...]) -> None:
+@click.option(
+    "--library", "is_library", is_flag=True, help="A government's certificate library: it needs no agreement."
+)
+def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...], is_library: bool) -> None:
     """Add the register NAME, or change it. Print it as JSON.
 
     Set its secret in ONEHALL_EVIDENCE_SECRETS (NAME=secret) for the process `registries-cases`.
     """
-    warn_of_unlisted(owners=[owner])
+    if not is_library:
+        warn_of_unlisted(owners=[owner])
     database = cases_database()
     known = agreement_commands.known_in(LiveCatalogue().current(database))
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
     described: dict[str, Any] = {"owner": owner, "url": url, "client_id": client_id, "kinds": kinds, "plain": plain}
     with database.transaction() as session:
-        made = commands.add_registry(session, known, name, **described, now=datetime.now(UTC))
+        made = commands.add_registry(session, known, name, **described, is_library=is_library, now=datetime.now(UTC))
         note_change(session, "registry", name, "added or changed")
     click.echo(json.dumps(_view(made), ensure_ascii=False, indent=2))
 
@@ -87,6 +96,38 @@ def end(name: str) -> None:
         commands.end_registry(session, name, datetime.now(UTC))
         note_change(session, "registry", name, "ended")
     click.echo("ended")
+
+
+@registry.command("types")
+def list_types() -> None:
+    """List the document types that can be fetched by their holder's number. Each is one line of JSON."""
+    with cases_database().transaction() as session:
+        types = _load_types(session)
+        known = type_sources.load_settings(session)
+    for code, name in types.items():
+        row = {"type": code, "name": name, "for_registers": is_single(code)} | asdict(known.get(code, TypeSettings()))
+        click.echo(json.dumps(row, ensure_ascii=False))
+
+
+@registry.command("type")
+@click.argument("code")
+@click.option("--national-code", help="Its code in a certificate library, with 21 characters.")
+@click.option("--answered-by", help="The department that has agreed to answer requests for it by hand.")
+def change_type(code: str, national_code: str | None, answered_by: str | None) -> None:
+    """Say how the document type CODE is fetched. An empty value removes a setting."""
+    database = cases_database()
+    departments = agreement_commands.known_in(LiveCatalogue().current(database)).departments
+    with database.transaction() as session:
+        if code not in _load_types(session):
+            raise click.ClickException(f"there is no type {code}: see `onehall registry types`")
+        type_sources.change_settings(session, code, TypeSettings(national_code, answered_by), departments)
+        note_change(session, "registry", code, "added or changed")
+        saved = type_sources.load_settings(session)[code]
+    click.echo(json.dumps({"type": code} | asdict(saved), ensure_ascii=False))
+
+
+def _load_types(session: Session) -> dict[str, str]:
+    return {code: known.name["zh-Hans"] for code, known in links.load(session).types.items() if list_holder_keys(code)}
 
 
 async def _check(described: Registry, secret: str) -> None:

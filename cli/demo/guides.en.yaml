@@ -41,6 +41,8 @@
 
 # documents
 申请人身份证: Your identity card
+户口簿: Household register
+社会保障卡: Social security card
 监护人身份证: The guardian's identity card
 临时救助申请表: Application form for temporary assistance
 造成困难的有关材料: Documents that show the cause of the hardship

@@ -354,6 +354,11 @@ class Item(BaseModel):
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )
+    spared: dict[str, str] | None = Field(
+        default=None,
+        description="linked documents that need no upload today, each with its way: `register`, `request`, or"
+        " `certificate` for those who hold one",
+    )
     unprovided: list[str] | None = Field(
         default=None,
         description="documents that are neither asked of the applicant nor fetched. Staff may request them",

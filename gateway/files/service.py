@@ -77,7 +77,7 @@ class Files:
         """
         room = _announced_length(request)
         name = name_of(form.file_name, document)
-        with_key = {"idempotency_key": key} if key else {}
+        with_key: dict[str, Any] = {"idempotency_key": key} if key else {}
         record = await self._rpc.by(actor).call(cases.begin_attachment, target, document, name, room, **with_key)
         if record.get("is_there"):
             # the whole request has to be read before the response, because the caller is still sending it
@@ -114,7 +114,9 @@ class Files:
         """Copy a file that the person handed in for another case, and check it like a new one. `file` is the record of
         the original, as `cases` returns it to the gateway."""
         arguments = (file["document"], file["name"], file["length"])
-        record = await self._rpc.by(actor).call(cases.begin_attachment, target, *arguments)
+        # Version skew with 0.5: its `begin_attachment` does not take `is_reused`.
+        marked: dict[str, Any] = {"is_reused": True} if file.get("is_reused") else {}
+        record = await self._rpc.by(actor).call(cases.begin_attachment, target, *arguments, **marked)
         pieces = self.checker.chunks(file["id"], [(name, length) for name, length in file["parts"]])
         await self._take(pieces, record, max_upload_bytes(record), actor)
 

@@ -17,8 +17,10 @@
     if (!now) return;
     // do not replace the QR code, since a phone may just be reading it
     papers().querySelector(".oh-papers__list").replaceWith(now.querySelector(".oh-papers__list"));
-    const send = page.getElementById("send");
-    if (send) document.getElementById("send").replaceWith(send);
+    for (const id of ["send", "spared"]) {
+      const part = page.getElementById(id);
+      if (part) document.getElementById(id)?.replaceWith(part);
+    }
     // tell kiosk.js that somebody is there, since people do not touch the screen while they take photos
     papers().dispatchEvent(new Event("input", { bubbles: true }));
   };

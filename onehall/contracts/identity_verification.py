@@ -38,6 +38,7 @@ class Filer(TypedDict):
     person: Person | None
     company: str | None
     agent: Person | None
+    company_verification: NotRequired[Verification]
 
 
 class FiledBy(Filer):

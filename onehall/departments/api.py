@@ -377,6 +377,9 @@ class Item(TypedDict):
     """false if nobody may apply for another person"""
     verified_identity: NotRequired[Literal["required", "optional"] | None]
     """the item's exception to the city's choice"""
+    spared: NotRequired[dict[str, str] | None]
+    """linked documents that need no upload today, each with its way: `register`, `request`, or `certificate` for
+    those who hold one"""
     unprovided: NotRequired[list[str] | None]
     """documents that are neither asked of the applicant nor fetched. Staff may request them"""
     needs_verified_identity: NotRequired[bool | None]
@@ -571,6 +574,8 @@ class FiledBy(TypedDict):
     """the applicant, unless that is a company"""
     company: str | None
     """the name of the company that applies"""
+    company_verification: NotRequired[IdentityVerification | None]
+    """how and when the company's business licence was verified"""
     agent: FilingPerson | None
     """the guardian, agent or company's member who has filed it"""
     comparisons: dict[str, Literal["same", "differs", "not-compared"]]
@@ -899,6 +904,8 @@ class File(TypedDict):
     or `supply`). Only the applicant sees such a file, and can delete it"""
     is_withheld: NotRequired[bool | None]
     """true for the ID document of another member of the company. It has no name, and does not open"""
+    is_reused: NotRequired[bool | None]
+    """true for the copy of a file from an earlier case"""
     created_at: str
     expires_at: str | None
 
@@ -1162,6 +1169,57 @@ class Declared(TypedDict):
     is_handed_in: bool
 
 
+class DocumentChoice(TypedDict):
+    """One way to provide a document without an upload."""
+
+    id: str
+    way: Literal["certificate", "register", "request"]
+    is_best: bool
+    """false for all choices if the applicant holds several certificates"""
+    paper: str
+    paper_name: LanguageText
+    source: str
+    source_name: LanguageText | None
+    fields: dict[str, Any]
+    """what a held certificate states"""
+    labels: dict[str, Any]
+
+
+class Evidence(TypedDict):
+    id: str | None
+    document: str
+    paper: str
+    source_kind: Literal["department", "organisation"]
+    source: str
+    source_name: LanguageText | None
+    status: Literal["wanted", "asked", "provided", "used", "declined", "not-found", "needs-citizen", "overdue", "ended"]
+    may: list[Literal["consent", "use", "decline", "withdraw", "correct"]]
+    """what the applicant can do now"""
+    consented_at: str | None
+    asked_at: str | None
+    due_at: str | None
+    answered_at: str | None
+    valid_until: str | None
+    origin: Literal["certificate", "evidence", "joint"] | None
+    """where the platform already had it, if nobody was asked. `joint` is another part of the same joint case"""
+    reason: str | None
+    fields: dict[str, Any]
+    """the contents of the evidence. Until it is used, only the applicant sees them"""
+    labels: dict[str, Any]
+    is_lost: bool
+    """true if the contents can no longer be read"""
+
+
+class DocumentOffer(TypedDict):
+    document: str
+    is_settled: bool
+    """true if it needs no upload any more"""
+    choices: list[DocumentChoice]
+    """the best first"""
+    evidence: Evidence | None
+    """what has come of the last choice. Show it before you file"""
+
+
 class Documents(TypedDict):
     asked: list[AskedDocument]
     missing: list[str]
@@ -1183,6 +1241,8 @@ class Documents(TypedDict):
     """why the applicant does not have documents, by their codes. Staff can still request them"""
     waived: NotRequired[list[str] | None]
     """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
+    offers: NotRequired[list[DocumentOffer] | None]
+    """of a draft: the linked documents that can be provided without an upload"""
     fetched: list[str]
     """documents that came from their issuer, so that no file is needed"""
 
@@ -1230,6 +1290,10 @@ class CheckedEvidence(TypedDict):
     labels: dict[str, Any]
     is_lost: bool
     """true if the contents can no longer be read"""
+    choices: NotRequired[list[DocumentChoice] | None]
+    """only for a linked document"""
+    is_from_register: NotRequired[bool | None]
+    """true if only a register was asked"""
     is_taken_back: bool
     """true if the certificate that it was taken from was revoked or replaced since then"""
     also_for: list[NamedItem]

@@ -22,6 +22,7 @@ from services.cases.core.base import CasesBase
 from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
+from services.cases.documents.evidence.linked_documents import list_linked, list_spared
 from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
@@ -114,6 +115,9 @@ class CatalogueEntrypoints(CasesBase):
     def _item_view(self, catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
         described = with_blank_forms(joint_documents.shown(catalogue, item), catalogue.blank_forms)
         described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
+        if item.is_online and list_linked(catalogue, item):
+            with self.transaction() as tx:
+                described = described | {"spared": list_spared(tx, item)}
         if unprovided := list_unprovided(item, catalogue):
             described = described | {"unprovided": [document.code for document in unprovided]}
         return declaration_rules.described(described) | {

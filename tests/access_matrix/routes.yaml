@@ -134,6 +134,7 @@ routes:
   DELETE /api/v1/drafts/{draft}: {names: draft draft-of-partner, once: true}
   POST /api/v1/drafts/{draft}/renewal: {names: draft draft-of-partner}
   POST /api/v1/drafts/{draft}/submission: {names: draft, sends: {declarations: []}}
+  POST /api/v1/drafts/{draft}/evidence: {names: draft, sends: {documents: {unknown: null}}}
   GET /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner}
   PATCH /api/v1/drafts/{draft}/documents: {names: draft, sends: {absent: {}}}
   POST /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner, sends: {file: scan.txt}}

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 from tests.journeys.browser import Api
-from tests.journeys.city import DEPARTMENT, PARTNER, REGION, City
+from tests.journeys.city import DEPARTMENT, LINKED_MATERIALS, PARTNER, REGION, City
 from tests.journeys.model import Agent, Company, Journey
 from tests.journeys.value import Value
 from tests.support.servers.processes import wait_until
@@ -149,12 +149,14 @@ class Imported(Service):
     """A guide for persons and companies that nobody has edited. Like most guides, it asks nothing about a company."""
 
     name = "imported"
+    linked: tuple[str, ...] = tuple(LINKED_MATERIALS)
     asks_for_company = False
 
     def write(self, city: City, code: str, edition: int) -> None:
         header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
         limits = f"20个工作日,{6 - edition}个工作日"
-        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{REGION},自然人、企业法人,{limits},锅炉合格证"
+        materials = "；".join(("锅炉合格证", *self.linked))
+        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{REGION},自然人、企业法人,{limits},{materials}"
         if self.needs_visit:
             header = f"到办事现场次数,办理地点,{header}"
             guide = "\n".join(f"1,{VISIT_PLACE},{row}" for row in guide.splitlines())
@@ -168,6 +170,7 @@ class InPerson(Imported):
     """A guide that is checked online and finished in person."""
 
     name = "inperson"
+    linked = ()
     needs_visit = True
 
 
@@ -175,6 +178,7 @@ class Lacking(Imported):
     """An imported guide whose material the applicant does not have."""
 
     name = "lacking"
+    linked = ()
     lacks_documents = True
 
     def why_not(self, combination: Combination) -> str | None:

@@ -8,12 +8,13 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from chassis.domain.working_days import day_of
-from tests.journeys.browser import Api, Browser, DeadEnd, Page, Upload
+from tests.journeys.browser import Api, Browser, DeadEnd, Form, Page, Upload
 from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.city import HALL
 from tests.journeys.model import Agent, Journey
 from tests.journeys.value import Value
 from tests.support.factories.sample_files import picture
+from tests.support.servers.processes import wait_until
 
 if TYPE_CHECKING:
     from tests.journeys.dimensions import Combination
@@ -27,6 +28,12 @@ ANSWER = "门牌号是8号。"
 
 def _scan(agent: Agent, document: str) -> Upload:
     return (agent.person.scan if document == ID_CARD else "document.jpg"), _JPEG
+
+
+def _find_offer(form: Form) -> tuple[str, str] | None:
+    """Return the value and the URL of the button that fetches a document, or that looks whether it has arrived."""
+    offers = ((value, url) for name, value, url in form.buttons if name == "_offer" and not value.endswith(":upload"))
+    return next(offers, None)
 
 
 class Application:
@@ -132,6 +139,8 @@ class Pages(Channel):
                 return browser.post(url, form.values | typed | {name: value})
             if application.answers.get(name.rpartition("-")[2]) == value:
                 typed[name] = value
+        if offer := _find_offer(form):
+            return browser.post(offer[1], form.values | typed | {"_offer": offer[0]})
         files = {}
         for name in set(form.uploads) - application.uploaded:
             files[name] = _scan(application.agent, name.removeprefix("_file."))
@@ -249,6 +258,8 @@ class Kiosk(Pages):
                     form = browser.open(link).form(name.replace("_", "-"))
                     return browser.submit(form, {name: application.answers.pop(name)})
             for document in set(application.documents) - application.uploaded:
+                if f'value="{document}:' in page.html:
+                    continue
                 self.attach(browser, page, document, _scan(application.agent, document))
                 application.uploaded.add(document)
         return super().turn_page(application, page)
@@ -285,10 +296,17 @@ class Client(Channel):
         known = api.read(f"/items/{item.code}/known-answers")["answers"]
         form = {name: value for name, value in _form(journey, agent).items() if name not in known}
         draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
+        path = f"/drafts/{draft}"
+        documents = api.read(f"{path}/documents")
+        offered = [offer["document"] for offer in documents.get("offers", ()) if agent.person.is_verified]
+        if offered:
+            api.send(f"{path}/evidence", {"documents": dict.fromkeys(offered)})
+            wait_until("the library has responded", lambda: api.read(f"{path}/documents")["fetched"])
+        spared = {*offered, *documents.get("waived", ())} - {ID_CARD}
         for document in item.documents:
             if journey.combination.service.lacks_documents:
                 api.send(f"/drafts/{draft}/documents", {"absent": {document: ABSENCE}}, "PATCH")
-            else:
+            elif document not in spared:
                 api.upload(f"/drafts/{draft}", document, _scan(agent, document))
         return str(api.send(f"/drafts/{draft}/submission")["number"])
 

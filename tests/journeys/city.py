@@ -19,7 +19,10 @@ from chassis.db.database import Database
 from chassis.domain.working_days import day_of, end_of
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, authorize
 from onehall.contracts.actors import Actor
+from onehall.local.fakes import evidence_registries
 from onehall.local.platform import Platform
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Link, Target
 from services.identity.core.account_creation import register_account
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import CHECKED, REGISTRY
@@ -51,7 +54,10 @@ TOKEN_TYPE = "urn:onehall:params:oauth:token-type:"
 SESSION_SECONDS = 120
 """How long a token or a session is used again. The shortest ones last five minutes."""
 
-SETTINGS = {"ONEHALL_NIGHT_HOURS": "never"}
+LINKED_MATERIALS = {"申请企业营业执照副本": "company-licence", "申请人社会保障卡": "social-security-card"}
+"""A company's account replaces the first, and the province's library has the second."""
+
+SETTINGS = {"ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS, "ONEHALL_NIGHT_HOURS": "never"}
 """The platform's settings. No message waits for the morning, so the journeys are the same at every hour."""
 
 # The provider takes one text message for a number in 30 seconds, and a case's later ones queue behind a deferred one.
@@ -71,6 +77,8 @@ def found_city(platform: Platform, folder: Path) -> None:
         halls = [["大厅名称", "所在区划", "大厅代码"], ["临江区政务服务中心", "临江区", HALL]]
         (folder / "city.xlsx").write_bytes(workbook(区划=SHEETS["区划"], 部门=offices, 大厅=halls))
         city.run("city", "import", str(folder / "city.xlsx"), "--yes")
+
+        city.link_materials()
 
         for client, channel in (("business", "web"), ("counter", "hall")):
             grants = ("--grant", "authorization_code", "--grant", TOKEN_EXCHANGE)
@@ -122,6 +130,19 @@ class City:
 
     def run(self, *arguments: str) -> str:
         return run_command(self.environment, *arguments)
+
+    def link_materials(self) -> None:
+        links = {Target(name): Link((code,), "applicant") for name, code in LINKED_MATERIALS.items()}
+        with self._cases.transaction() as session:
+            link_store.save(session, links, "operator", datetime.now(UTC))
+        library = (
+            "--library",
+            "--owner",
+            "province",
+            "--url",
+            f"{self.environment['ONEHALL_REGISTRY_URL']}/library",
+        )
+        self.run("registry", "add", "library", *library, "--kind", "social-security-card")
 
     # People and companies
 

@@ -56,6 +56,22 @@ def _paths(journey: Journey) -> list[str]:
 # 1. Identity: everything names the applicant as it is now, and staff are warned of a doubtful one.
 
 
+@after("file")
+def only_own_verified_documents_are_spared(journey: Journey) -> None:
+    if journey.combination.service.name != "imported":
+        return
+    _, licence, card = journey.item.documents
+    is_company = journey.company is not None
+    is_fetched = not is_company and journey.filer.person.is_verified and journey.combination.channel.name != "partner"
+    documents = journey.city.staff_api.read(f"/cases/{journey.number}/documents")
+    brought = {*documents["seen"], *(asked["code"] for asked in documents["asked"] if asked["files"])}
+    spared = (licence not in brought, card not in brought)
+    journey.record("identity.documents", spared == (is_company, is_fetched) and not documents["missing"], documents)
+    page = journey.city.desk.open(f"/cases/{journey.number}")
+    origins = ("经窗口核验" in page.text, translate("offer.origin-register") in page.text)
+    journey.record("identity.origins", origins == spared, page)
+
+
 @after("file", "change", "decide", is_eventual=True)
 def api_names_the_applicant(journey: Journey) -> None:
     case = journey.city.staff_api.get(f"/cases/{journey.number}").text

@@ -25,6 +25,9 @@ class FiledBy(BaseModel):
     route: Route | None = Field(description="how it was filed, or null if that was not recorded")
     person: FilingPerson | None = Field(description="the applicant, unless that is a company")
     company: str | None = Field(description="the name of the company that applies")
+    company_verification: IdentityVerification | None = Field(
+        default=None, description="how and when the company's business licence was verified"
+    )
     agent: FilingPerson | None = Field(description="the guardian, agent or company's member who has filed it")
     comparisons: dict[str, Comparison] = Field(
         description="the answers about the applicant, by field, compared with what the account has confirmed"

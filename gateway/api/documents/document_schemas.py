@@ -9,6 +9,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from gateway.api.documents.declaration_schemas import Declared
+from gateway.api.documents.evidence_schemas import DocumentOffer
 from gateway.api.schemas import Body, Text
 from onehall.contracts.files import MAX_ABSENCE_REASON
 
@@ -34,6 +35,7 @@ class File(BaseModel):
         default=None,
         description="true for the ID document of another member of the company. It has no name, and does not open",
     )
+    is_reused: bool | None = Field(default=None, description="true for the copy of a file from an earlier case")
     created_at: datetime
     expires_at: datetime | None
 
@@ -76,6 +78,9 @@ class Documents(BaseModel):
     waived: list[str] | None = Field(
         default=None,
         description="documents that are not needed: one's own ID card at level 3, and a company's own business licence",
+    )
+    offers: list[DocumentOffer] | None = Field(
+        default=None, description="of a draft: the linked documents that can be provided without an upload"
     )
     fetched: list[str] = Field(description="documents that came from their issuer, so that no file is needed")
 

@@ -12,6 +12,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.documents.document_schemas import AbsentDocuments, Documents, File
+from gateway.api.documents.evidence_schemas import ChosenDocuments
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
@@ -70,6 +71,15 @@ async def save_absent_documents(services: Services, actor: CasesActor, draft: Id
     """Say why the applicant does not have documents in `may_be_absent`. The draft can then be filed without them."""
     await services.by(actor).call(cases.save_absent_documents, draft, body.absent)
     return Response(status_code=204)
+
+
+@router.post("/drafts/{draft:code}/evidence", response_model=Documents)
+async def choose_documents(services: Services, actor: CasesActor, draft: Id, chosen: ChosenDocuments) -> Response:
+    """Consent to some of the draft's `offers`. A register's document stays `missing` until it has arrived, so poll the
+    draft's documents, and let the applicant upload it meanwhile."""
+    account = await account_of(services, actor)
+    await services.by(actor).call(cases.choose_documents, draft, chosen.documents, account)
+    return JSONResponse(await services.by(actor).call(cases.list_draft_documents, draft, account))
 
 
 @router.get("/cases/{number:code}/documents", response_model=Documents)

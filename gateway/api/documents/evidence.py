@@ -59,7 +59,9 @@ async def decide_on_evidence(
     try:
         if decision.action == "consent":
             id_number = await id_number_of(services, actor)
-            state = await services.by(actor).call(cases.consent_to_evidence, number, document, id_number)
+            # Version skew with 0.5: its `consent_to_evidence` takes no choice.
+            chosen = {"choice": decision.choice} if decision.choice else {}
+            state = await services.by(actor).call(cases.consent_to_evidence, number, document, id_number, **chosen)
         elif decision.action == "correct":
             arguments = (number, document, decision.fields, parse_if_match(if_match))
             account = await account_of(services, actor)

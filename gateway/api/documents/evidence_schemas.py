@@ -15,11 +15,13 @@ EvidenceStatus = Literal[
     "wanted", "asked", "provided", "used", "declined", "not-found", "needs-citizen", "overdue", "ended"
 ]
 
+ChoiceId = Annotated[Text, Field(max_length=100)]
 CheckOutcome = Literal["same", "differs", "missing"]
 
 
 class EvidenceDecision(Body):
     action: Literal["consent", "use", "decline", "withdraw", "correct"]
+    choice: ChoiceId | None = Field(default=None, description="with `consent`: one of `choices`, by default the best")
     fields: list[Code] | None = Field(
         default=None,
         max_length=50,
@@ -104,7 +106,38 @@ class Evidence(BaseModel):
     is_lost: bool = Field(description="true if the contents can no longer be read")
 
 
+class DocumentChoice(BaseModel):
+    """One way to provide a document without an upload."""
+
+    id: str
+    way: Literal["certificate", "register", "request"]
+    is_best: bool = Field(description="false for all choices if the applicant holds several certificates")
+    paper: str
+    paper_name: LanguageText
+    source: str
+    source_name: LanguageText | None
+    fields: dict[str, Any] = Field(description="what a held certificate states")
+    labels: dict[str, Any]
+
+
+class DocumentOffer(BaseModel):
+    document: str
+    is_settled: bool = Field(description="true if it needs no upload any more")
+    choices: list[DocumentChoice] = Field(description="the best first")
+    evidence: Evidence | None = Field(description="what has come of the last choice. Show it before you file")
+
+
+class ChosenDocuments(Body):
+    documents: dict[str, ChoiceId | None] = Field(
+        min_length=1,
+        max_length=50,
+        description="by the document's code: the `id` of a choice, null for the best, or `upload` to withdraw",
+    )
+
+
 class CheckedEvidence(Evidence):
+    choices: list[DocumentChoice] | None = Field(default=None, description="only for a linked document")
+    is_from_register: bool | None = Field(default=None, description="true if only a register was asked")
     is_taken_back: bool = Field(
         description="true if the certificate that it was taken from was revoked or replaced since then"
     )

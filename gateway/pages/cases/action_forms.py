@@ -349,7 +349,10 @@ def _things(name: str, given: list[Any], file: CaseFile, translate: Catalogue) -
         return [_thing_again(each, file["item"], translate) for each in file["again"]]
     names |= {code: translate("declaration.named", document=names[code]) for code in _declared(file)}
     # leave out documents that the platform is getting or has got from their issuers
-    return [("missing", code, names.get(code, code)) for code in given if code not in fetched(file)]
+    chosen = {
+        found["document"] for found in file["evidence"] if "choices" in found and found["origin"] == "certificate"
+    }
+    return [("missing", code, names.get(code, code)) for code in given if code not in fetched(file) - chosen]
 
 
 def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> tuple[str, str, str]:

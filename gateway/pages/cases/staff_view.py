@@ -256,6 +256,9 @@ def _explain_waivers(file: CaseFile, waived: set[str], page: Page) -> list[tuple
         if document.code in waived:
             is_licence = document.is_own_licence and is_company(file["case"]["applicant"])
             reason = page.translate("own-licence.why" if is_licence else "own-id.why")
+            if is_licence and "filed_by" in file and (verified := file["filed_by"].get("company_verification")):
+                day = page.translate.date_of(verified["at"], page.request.app.state.zone)
+                reason = page.translate(f"own-licence.verified-{verified['method']}", day=day)
             explained.append((page.translate.pick(document.name), reason))
     return explained
 

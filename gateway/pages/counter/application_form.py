@@ -39,6 +39,7 @@ from gateway.pages.documents.declarations import declarable
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.costs import costs_in
+from gateway.pages.filing.document_offers import OFFER, choose_documents, describe_offers
 from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, open_draft, url_after_row_button
 from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
@@ -126,7 +127,9 @@ async def file_form(page: ThisPage, draft: str) -> Response:
         return await _save_and_leave(page, draft, item, posted, row)
     form = posted_over(item, await _saved_rows(page, draft, item), posted, page.translate)
     more = form.newly_asked(posted)
-    if shown := await _show_new_documents(page, draft, item, more or form, posted):
+    if shown := await _fetch_documents(page, draft, item, more or form, posted) or await _show_new_documents(
+        page, draft, item, more or form, posted
+    ):
         return shown
     if more or wish not in (SUBMIT, ACCEPT):
         # somebody has pressed Enter in a field, or an answer has made another question necessary
@@ -147,6 +150,20 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     if wish == ACCEPT:
         await _accept(page, clerk, case)
     return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
+
+
+async def _fetch_documents(
+    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
+) -> Response | None:
+    """The form is saved first, because its answers say whose application it is."""
+    if OFFER not in posted:
+        return None
+    try:
+        await _save(page, draft, item, posted)
+    except DraftChanged as error:
+        return await _show_changed(page, draft, _ticks_in(posted), error)
+    message = await choose_documents(page, draft, posted)
+    return _page(page, await open_draft(page, draft), form, _ticks_in(posted), message=message)
 
 
 async def _show_new_documents(
@@ -369,6 +386,7 @@ def _page(
         draft=opened.draft,
         url=opened.address,
         documents=documents,
+        document_offers=describe_offers(page, opened.found, at),
         papers=[each for each in lacking if not each["is_printed"]],
         photo=next((each for each in lacking if each["is_printed"] and each["is_required"]), None),
         seen=ticks.seen,

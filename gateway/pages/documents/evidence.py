@@ -12,7 +12,7 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile, DocumentsView, HistoryEntry
+from chassis.domain.case_responses import CaseFile, ChoiceView, DocumentsView, HistoryEntry, Way
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
 from gateway.pages.documents import evidence_comparison
@@ -69,11 +69,14 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     names = {each["code"]: each for each in item.get("documents", ()) if "code" in each}
     # without an agreement at the time of the filing, the applicant can now consent again
     unused = {code: why for code, why in _unused_consents(file).items() if is_own and why != "no-agreement"}
+    needed = {*file["documents"]["missing"], *file["documents"]["may_follow"], *file.get("outstanding", ())}
     shown = []
     for evidence in file["evidence"]:
         # the case was reopened, so the document can be requested again
         status = "wanted" if evidence["status"] == "ended" and is_open else evidence["status"]
         if status in ("wanted", "ended") and not (is_own and is_open):
+            continue
+        if status == "wanted" and "choices" in evidence and evidence["document"] not in needed:
             continue
         document = names.get(evidence["document"], {"name": evidence["document"]})
         in_vain = unused.get(evidence["document"], "") if status == "wanted" else ""
@@ -95,6 +98,8 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
                 "given": _given(document, item, case["form"], page.translate),
                 "also_for": names_of(evidence["also_for"], page.translate),
                 "may": evidence["may"],
+                "choices": describe_choices(evidence.get("choices", ()), item, page.translate),
+                "is_from_register": evidence.get("is_from_register", False),
                 "fault": error or (why_unused(in_vain, page.translate) if in_vain else ""),
                 "is_in_vain": bool(in_vain),
                 "is_outdated": in_vain == ANSWERS_CHANGED and not error,
@@ -104,13 +109,42 @@ def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     return shown
 
 
+@dataclass(frozen=True, slots=True)
+class ShownChoice:
+    id: str
+    way: Way
+    is_best: bool
+    label: str
+    detail: str
+    facts: list[tuple[str, str]]
+
+
+def describe_choices(choices: Iterable[ChoiceView], item: Mapping[str, Any], translate: Catalogue) -> list[ShownChoice]:
+    return [
+        ShownChoice(
+            id=choice["id"],
+            way=choice["way"],
+            is_best=choice["is_best"],
+            label=translate(f"offer.by-{choice['way']}"),
+            detail=translate(
+                f"offer.from-{choice['way']}",
+                document=translate.pick(choice["paper_name"]),
+                source=source_of(choice, translate),
+                number=choice["id"],
+            ),
+            facts=contents_of({**choice, "document": ""}, item, translate, masked=True),
+        )
+        for choice in choices
+    ]
+
+
 def left_to_applicant(file: CaseFile) -> set[str]:
     """Return the documents that the applicant may bring, because the platform is not getting them, although another
     department or organisation may have them.
 
     This includes documents of an organisation that may not be asked (any more), although `file["evidence"]` lacks them.
     """
-    present = {each["document"]: each["status"] for each in file["evidence"]}
+    present = {each["document"]: each["status"] for each in file["evidence"] if "choices" not in each}
     documents = file["item"].get("documents", ())
     external = {each["code"] for each in documents if each.get("source") == "department" and each.get("keys")}
     return {code for code in external | set(present) if present.get(code) not in FETCHED}
@@ -215,7 +249,7 @@ def consents_in(posted: FormData) -> list[str]:
     return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(CONSENTS)))[:MAX_CONSENTS]
 
 
-def source_of(evidence: dict[str, Any], translate: Catalogue) -> str:
+def source_of(evidence: Mapping[str, Any], translate: Catalogue) -> str:
     name = translate.pick(evidence["source_name"])
     return name or translate.word("department", evidence["source"])
 
@@ -309,7 +343,9 @@ async def act_on_evidence(page: ThisPage, number: str, document: str) -> Respons
 
 async def _decide(page: Page, number: str, document: str, posted: FormData) -> None:
     act, reason = text_in(posted, "act")[:20], text_in(posted, "reason")
-    if act == CONSENT:
+    if choice := text_in(posted, "_choice")[:100]:
+        await page.call(cases.consent_to_evidence, number, document, await id_number_of(page.rpc, page.actor), choice)
+    elif act == CONSENT:
         id_number = await id_number_of(page.rpc, page.actor)
         await page.call(cases.consent_to_evidence, number, document, id_number)
     else:

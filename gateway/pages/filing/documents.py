@@ -17,6 +17,7 @@ from gateway.pages.documents.attachments import (
     save_uploads,
     url_after_upload,
 )
+from gateway.pages.filing.document_offers import OFFER, choose_documents, describe_offers
 from gateway.pages.filing.draft_context import draft_url, open_draft
 from gateway.pages.filing.questions import BACK
 from gateway.pages.filing.review import show_again
@@ -27,6 +28,10 @@ router = APIRouter(prefix="/drafts")
 
 @router.get("/{draft:code}/documents")
 async def show_documents(page: ThisPage, draft: str) -> Response:
+    return await _page(page, draft)
+
+
+async def _page(page: Page, draft: str, error: str = "") -> Response:
     opened = await open_draft(page, draft)
     if opened.documents is None or opened.has_documents_on_last_page:
         # keep the query, which has the outcome of an upload from a page that was opened earlier
@@ -35,6 +40,9 @@ async def show_documents(page: ThisPage, draft: str) -> Response:
     earlier = await earlier_files(page, {"draft": draft}, opened.found["documents"])
     return page.render(
         "filing/documents.html",
+        status=422 if error else 200,
+        error_text=error,
+        document_offers=describe_offers(page, opened.found),
         item=opened.item,
         step=opened.step_of(opened.documents.address),
         back=opened.before(opened.documents.address),
@@ -62,6 +70,10 @@ async def go_on(page: ThisPage, draft: str) -> Response:
         return _redirect_with_refusal(page, draft)
     if document := absences.pressed_document(posted):
         return RedirectResponse(f"{url}/documents#document-{document}", 303)
+    if error := await choose_documents(page, draft, posted):
+        return await _page(page, draft, error)
+    if OFFER in posted:
+        return RedirectResponse(f"{url}/documents", 303)
     if BACK in posted:
         opened = await open_draft(page, draft)
         return RedirectResponse(opened.before(f"{url}/documents"), 303)

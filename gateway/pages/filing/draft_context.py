@@ -191,11 +191,11 @@ class DraftContext:
     @cached_property
     def documents(self) -> Task | None:
         shown = described(self.item, self.found["documents"], self.page)
-        if not shown:
+        if not shown and not self.found["documents"].get("offers"):
             return None
         title = self.page.translate("document.title")
         url = f"{self.address}/{'check' if self.has_documents_on_last_page else 'documents'}"
-        return Task(title, url, _state_of_documents(shown, self.page))
+        return Task(title, url, _state_of_documents(shown, self.page) if shown else DONE)
 
     @property
     def tasks(self) -> list[Task]:

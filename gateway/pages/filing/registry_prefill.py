@@ -46,6 +46,9 @@ async def show_registers(
     page: ThisPage, draft: str, document: Document = "", looks: PollCount = 0, late: bool = False
 ) -> Response:
     found = await page.call(cases.get_draft, draft)
+    if any(offer["document"] == document for offer in found["documents"].get("offers", ())):
+        # the list of a person's consents links here for every document of a draft
+        return RedirectResponse(f"{page.channel.base}/drafts/{draft}/documents", 303)
     return _page(page, found, document, looks=looks, flash="late" if late else "")
 
 

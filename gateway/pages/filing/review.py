@@ -36,6 +36,7 @@ from gateway.pages.documents.evidence import consents_in, offers
 from gateway.pages.filing.applicant_choice import find_stated_membership, may_name_employee
 from gateway.pages.filing.autosave import item_of, revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
+from gateway.pages.filing.document_offers import choose_documents, describe_offers
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft, origin_query, url_after_row_button
 from gateway.pages.filing.questions import BACK, autocomplete_for
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
@@ -170,6 +171,7 @@ async def show_again(page: Page, draft: str, posted: FormData) -> Response:
     item = await item_of(page, draft, posted)
     try:
         await _save_answers(page, draft, item, posted)
+        message = await choose_documents(page, draft, posted)
         if row := pressed_row(posted, item):
             return RedirectResponse(url_after_row_button(draft_url(page, draft), "check", row, posted), 303)
     except DraftChanged as error:
@@ -294,6 +296,7 @@ async def _page(
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
         documents=documents,
+        document_offers=describe_offers(page, opened.found, at),
         takes_papers=opened.has_documents_on_last_page,
         documents_at=opened.check.address,
         may_attach=True,

@@ -41,7 +41,7 @@ class Booking(TypedDict):
 
 
 class BookedDocument(TypedDict):
-    """`status` is `bring`, `if-needed`, `provided` or `fetched`."""
+    """`status` is `bring`, `if-needed`, `provided`, `fetched` or `spared`."""
 
     name: Text
     status: str

@@ -18,6 +18,9 @@ the register behaves, so that you can try each case by hand:
 
 The police know the household and the identity card of the people in the demo, and of everybody whose ID number says
 that they were born in 1891.
+
+The province's library has a certificate of every type for the same people, and for every company. It is out of order
+for those who were born in 1892.
 """
 
 from __future__ import annotations
@@ -35,7 +38,10 @@ SLOW_SECONDS = 2.0
 HOSPITAL_SECRET = "onehall-demo-hospital"  # noqa: S105 (known to all, and good here only)
 HOUSEHOLDS_SECRET = "onehall-demo-households"  # noqa: S105
 LICENCES_SECRET = "onehall-demo-licences"  # noqa: S105
-SECRETS = f"hospital={HOSPITAL_SECRET},households={HOUSEHOLDS_SECRET},licences={LICENCES_SECRET}"
+LIBRARY_SECRET = "onehall-demo-library"  # noqa: S105
+SECRETS = (
+    f"hospital={HOSPITAL_SECRET},households={HOUSEHOLDS_SECRET},licences={LICENCES_SECRET},library={LIBRARY_SECRET}"
+)
 """The value of the setting ONEHALL_EVIDENCE_SECRETS with which the platform can sign in to these registers."""
 
 Response = tuple[int, dict[str, Any], dict[str, str]]
@@ -104,6 +110,34 @@ def households() -> EvidenceRegister:
     return EvidenceRegister(HOUSEHOLDS_SECRET, _find_household)
 
 
+def library() -> EvidenceRegister:
+    return EvidenceRegister(LIBRARY_SECRET, _find_certificate)
+
+
+def _find_certificate(kind: str, keys: Mapping[str, str]) -> Response:
+    number = keys.get("id_number", "")
+    if number[6:10] == "1892":
+        return 503, {"error": "unavailable"}, _RETRY_AFTER
+    if kind == "household-register":
+        return _find_household(kind, keys)
+    name = "示例单位" if "credit_code" in keys else _find_name(number)
+    if name is None:
+        return 404, {"result": "not-found"}, {}
+    return provided(
+        {
+            "certificate_number": "DEMO-0001",
+            "holder_name": name,
+            "issued_by": "示例签发机关",
+            "valid_from": "2020-01-01",
+        }
+    )
+
+
+def _find_name(number: str) -> str | None:
+    names = {str(PARTICULARS[account.username].id_number): account.name for account in ACCOUNTS}
+    return names.get(number) or ("陈大山" if number[6:10] == "1891" else None)
+
+
 def _find_birth(kind: str, keys: Mapping[str, str]) -> Response:
     number, mother = keys.get("certificate_number", ""), keys.get("mother_id_number", "")
     behaves = _BEHAVIOURS.get(number[:1])
@@ -136,9 +170,7 @@ _BEHAVIOURS: dict[str, Callable[[dict[str, str]], Response]] = {
 
 
 def _find_household(kind: str, keys: Mapping[str, str]) -> Response:
-    numbers = {str(PARTICULARS[account.username].id_number): account.name for account in ACCOUNTS}
-    number = keys.get("id_number", "")
-    name = numbers.get(number) or ("陈大山" if number[6:10] == "1891" else None)
+    name = _find_name(keys.get("id_number", ""))
     if name is None:
         return 404, {"result": "not-found"}, {}
     if kind == "resident-identity-card":

@@ -139,6 +139,7 @@ def demo_others() -> dict[str, EvidenceRegister]:
     return {
         "/hospital": evidence_registries.hospital(),
         "/households": evidence_registries.households(),
+        "/library": evidence_registries.library(),
         "/licences": company_registry.licences(),
     }
 

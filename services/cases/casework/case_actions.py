@@ -189,7 +189,7 @@ def _require_known(
     if action == "approve" and change.before and result_queries.has_lost_basis(tx.session, change.before):
         raise ActionNotAllowed(action, change.before.status)
     if parsed.missing:
-        evidence.require_not_fetched(tx.session, case.number, {each.document for each in parsed.missing})
+        evidence.release_requested(tx, case, {each.document for each in parsed.missing})
     if "missing" in states.ACTIONS[action].details:
         declaration_commands.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
 

@@ -93,208 +93,257 @@ registration-application:
   held: true
 cn-residence-permit:
   name: {zh-Hans: 居住证, zh-Hant: 居住證, en: Residence permit}
+  issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   held_by: person
 cn-compatriot-residence-permit:
   name: {zh-Hans: 港澳台居民居住证, zh-Hant: 港澳台居民居住證, en: "Residence permit for Hong Kong, Macao and Taiwan residents"}
+  issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   held_by: person
   printed: false
   spellings: [港澳居民居住证, 台湾居民居住证]
 cn-passport:
   name: {zh-Hans: 护照, zh-Hant: 護照, en: Passport}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [普通护照, 中国护照, 因私护照]
 cn-hong-kong-macao-permit:
   name: {zh-Hans: 往来港澳通行证, zh-Hant: 往來港澳通行證, en: Permit for travel to Hong Kong and Macao}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [港澳通行证]
 cn-taiwan-permit:
   name: {zh-Hans: 往来台湾通行证, zh-Hant: 往來台灣通行證, en: Permit for travel to Taiwan}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [大陆居民往来台湾通行证, 台湾通行证]
 cn-home-return-permit:
   name: {zh-Hans: 港澳居民来往内地通行证, zh-Hant: 港澳居民來往內地通行證, en: Mainland travel permit for Hong Kong and Macao residents}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [回乡证]
 cn-taiwan-resident-permit:
   name: {zh-Hans: 台湾居民来往大陆通行证, zh-Hant: 台灣居民來往大陸通行證, en: Mainland travel permit for Taiwan residents}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [台胞证]
 cn-permanent-resident-card:
   name: {zh-Hans: 外国人永久居留身份证, zh-Hant: 外國人永久居留身份證, en: Foreign permanent resident ID card}
+  issuer: {zh-Hans: 出入境管理机构, zh-Hant: 出入境管理機構, en: The exit and entry administration}
   held_by: person
   printed: false
   spellings: [外国人永久居留证]
 cn-driving-licence:
   name: {zh-Hans: 机动车驾驶证, zh-Hant: 機動車駕駛證, en: Driving licence}
+  issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   held_by: person
   printed: false
   spellings: [驾驶证]
 cn-vehicle-licence:
   name: {zh-Hans: 机动车行驶证, zh-Hant: 機動車行駛證, en: Vehicle licence}
+  issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   held_by: either
   several: true
   printed: false
   spellings: [行驶证, 车辆行驶证]
 cn-vehicle-registration:
   name: {zh-Hans: 机动车登记证书, zh-Hant: 機動車登記證書, en: Vehicle registration certificate}
+  issuer: {zh-Hans: 公安机关, zh-Hant: 公安機關, en: The police}
   held_by: either
   several: true
   printed: false
   spellings: [车辆登记证书]
 cn-divorce-certificate:
   name: {zh-Hans: 离婚证, zh-Hant: 離婚證, en: Divorce certificate}
+  issuer: {zh-Hans: 婚姻登记机关, zh-Hant: 婚姻登記機關, en: The marriage registry}
   held_by: person
   several: true
   printed: false
 cn-disability-card:
   name: {zh-Hans: 残疾人证, zh-Hant: 殘疾人證, en: Disability card}
+  issuer: {zh-Hans: 残疾人联合会, zh-Hant: 殘疾人聯合會, en: The disabled persons' federation}
   held_by: person
   spellings: [残疾证]
 cn-subsistence-allowance-card:
   name: {zh-Hans: 最低生活保障证, zh-Hant: 最低生活保障證, en: Subsistence allowance card}
+  issuer: {zh-Hans: 民政部门, zh-Hant: 民政部門, en: The civil affairs office}
   held_by: person
   spellings: [低保证]
 cn-retirement-certificate:
   name: {zh-Hans: 退休证, zh-Hant: 退休證, en: Retirement certificate}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
 cn-discharge-certificate:
   name: {zh-Hans: 退役证, zh-Hant: 退役證, en: Military discharge certificate}
+  issuer: {zh-Hans: 原服役部队, zh-Hant: 原服役部隊, en: The armed forces}
   held_by: person
   spellings: [退出现役证, 退伍证, 转业证书, 军官转业证书]
 cn-employment-card:
   name: {zh-Hans: 就业创业证, zh-Hant: 就業創業證, en: Employment and start-up card}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
   spellings: [就业失业登记证]
 cn-work-injury-decision:
   name: {zh-Hans: 认定工伤决定书, zh-Hant: 認定工傷決定書, en: Decision that recognises a work injury}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
   several: true
   spellings: [工伤认定决定书, 工伤认定书]
 cn-work-capacity-assessment:
   name: {zh-Hans: 劳动能力鉴定结论书, zh-Hant: 勞動能力鑑定結論書, en: Assessment of the capacity to work}
+  issuer: {zh-Hans: 劳动能力鉴定委员会, zh-Hant: 勞動能力鑑定委員會, en: The work capacity assessment committee}
   held_by: person
   several: true
   spellings: [劳动能力鉴定结论, 劳动能力鉴定书]
 cn-diploma:
   name: {zh-Hans: 学历证书, zh-Hant: 學歷證書, en: Diploma}
+  issuer: {zh-Hans: 学校, zh-Hant: 學校, en: The school or university}
   held_by: person
   several: true
   spellings: [毕业证书]
 cn-degree-certificate:
   name: {zh-Hans: 学位证书, zh-Hant: 學位證書, en: Degree certificate}
+  issuer: {zh-Hans: 学校, zh-Hant: 學校, en: The school or university}
   held_by: person
   several: true
 cn-vocational-qualification:
   name: {zh-Hans: 职业资格证书, zh-Hant: 職業資格證書, en: Vocational qualification certificate}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
   several: true
 cn-skill-level-certificate:
   name: {zh-Hans: 职业技能等级证书, zh-Hant: 職業技能等級證書, en: Vocational skill level certificate}
+  issuer: {zh-Hans: 职业技能评价机构, zh-Hant: 職業技能評價機構, en: The skills assessment body}
   held_by: person
   several: true
   spellings: [技能等级证书]
 cn-professional-title:
   name: {zh-Hans: 职称证书, zh-Hant: 職稱證書, en: Certificate of a professional title}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
   several: true
   spellings: [专业技术职务任职资格证书, 专业技术资格证书, 专业技术职务证书]
 cn-teacher-qualification:
   name: {zh-Hans: 教师资格证书, zh-Hant: 教師資格證書, en: Teacher's qualification certificate}
+  issuer: {zh-Hans: 教育部门, zh-Hant: 教育部門, en: The education office}
   held_by: person
   several: true
 cn-physician-qualification:
   name: {zh-Hans: 医师资格证书, zh-Hant: 醫師資格證書, en: Physician's qualification certificate}
+  issuer: {zh-Hans: 卫生健康部门, zh-Hant: 衛生健康部門, en: The health office}
   held_by: person
   several: true
 cn-physician-licence:
   name: {zh-Hans: 医师执业证书, zh-Hant: 醫師執業證書, en: Physician's practising certificate}
+  issuer: {zh-Hans: 卫生健康部门, zh-Hant: 衛生健康部門, en: The health office}
   held_by: person
 cn-nurse-licence:
   name: {zh-Hans: 护士执业证书, zh-Hant: 護士執業證書, en: Nurse's practising certificate}
+  issuer: {zh-Hans: 卫生健康部门, zh-Hant: 衛生健康部門, en: The health office}
   held_by: person
 cn-pharmacist-qualification:
   name: {zh-Hans: 执业药师资格证书, zh-Hant: 執業藥師資格證書, en: Pharmacist's qualification certificate}
+  issuer: {zh-Hans: 人力资源和社会保障部门, zh-Hant: 人力資源和社會保障部門, en: The social security office}
   held_by: person
   several: true
   spellings: [执业药师职业资格证书]
 cn-pharmacist-registration:
   name: {zh-Hans: 执业药师注册证, zh-Hant: 執業藥師註冊證, en: Pharmacist's registration certificate}
+  issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
   held_by: person
 cn-legal-qualification:
   name: {zh-Hans: 法律职业资格证书, zh-Hant: 法律職業資格證書, en: Legal qualification certificate}
+  issuer: {zh-Hans: 司法行政部门, zh-Hant: 司法行政部門, en: The justice office}
   held_by: person
   spellings: [律师资格证书]
 cn-lawyer-licence:
   name: {zh-Hans: 律师执业证, zh-Hant: 律師執業證, en: Lawyer's practising certificate}
+  issuer: {zh-Hans: 司法行政部门, zh-Hant: 司法行政部門, en: The justice office}
   held_by: person
   spellings: [律师执业证书, 律师证]
 cn-property-certificate:
   name: {zh-Hans: 不动产权证书, zh-Hant: 不動產權證書, en: Real property certificate}
+  issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
   held_by: either
   several: true
   spellings: [房产证, 房屋所有权证, 房屋产权证, 房地产权证, 不动产权属证书]
 cn-sea-use-certificate:
   name: {zh-Hans: 海域使用权证书, zh-Hant: 海域使用權證書, en: Certificate of the right to use a sea area}
+  issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
   held_by: either
   several: true
 cn-public-institution-certificate:
   name: {zh-Hans: 事业单位法人证书, zh-Hant: 事業單位法人證書, en: Certificate of a public institution}
+  issuer: {zh-Hans: 登记管理机关, zh-Hant: 登記管理機關, en: The registration authority}
   held_by: company
   spellings: [法人证书, 事业单位登记证书, 事业单位法人登记证书]
 cn-association-certificate:
   name: {zh-Hans: 社会团体法人登记证书, zh-Hant: 社會團體法人登記證書, en: Registration certificate of an association}
+  issuer: {zh-Hans: 民政部门, zh-Hant: 民政部門, en: The civil affairs office}
   held_by: company
   spellings: [社会团体登记证书]
 cn-non-enterprise-certificate:
   name: {zh-Hans: 民办非企业单位登记证书, zh-Hant: 民辦非企業單位登記證書, en: Registration certificate of a private non-enterprise unit}
+  issuer: {zh-Hans: 民政部门, zh-Hant: 民政部門, en: The civil affairs office}
   held_by: company
 cn-credit-code-certificate:
   name: {zh-Hans: 统一社会信用代码证书, zh-Hant: 統一社會信用代碼證書, en: Unified social credit code certificate}
+  issuer: {zh-Hans: 登记管理机关, zh-Hant: 登記管理機關, en: The registration authority}
   held_by: company
 cn-food-business-licence:
   name: {zh-Hans: 食品经营许可证, zh-Hant: 食品經營許可證, en: Food business licence}
+  issuer: {zh-Hans: 市场监督管理部门, zh-Hant: 市場監督管理部門, en: The market regulation office}
   held_by: either
   several: true
 cn-food-production-licence:
   name: {zh-Hans: 食品生产许可证, zh-Hant: 食品生產許可證, en: Food production licence}
+  issuer: {zh-Hans: 市场监督管理部门, zh-Hant: 市場監督管理部門, en: The market regulation office}
   held_by: company
   several: true
 cn-drug-business-licence:
   name: {zh-Hans: 药品经营许可证, zh-Hant: 藥品經營許可證, en: Drug business licence}
+  issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
   held_by: company
   several: true
 cn-drug-production-licence:
   name: {zh-Hans: 药品生产许可证, zh-Hant: 藥品生產許可證, en: Drug production licence}
+  issuer: {zh-Hans: 药品监督管理部门, zh-Hant: 藥品監督管理部門, en: The drug administration}
   held_by: company
 cn-medical-institution-licence:
   name: {zh-Hans: 医疗机构执业许可证, zh-Hant: 醫療機構執業許可證, en: Practising licence of a medical institution}
+  issuer: {zh-Hans: 卫生健康部门, zh-Hant: 衛生健康部門, en: The health office}
   held_by: company
   several: true
 cn-law-firm-licence:
   name: {zh-Hans: 律师事务所执业许可证, zh-Hant: 律師事務所執業許可證, en: Practising licence of a law firm}
+  issuer: {zh-Hans: 司法行政部门, zh-Hant: 司法行政部門, en: The justice office}
   held_by: company
 cn-road-transport-licence:
   name: {zh-Hans: 道路运输经营许可证, zh-Hant: 道路運輸經營許可證, en: Road transport business licence}
+  issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
   held_by: either
   several: true
 cn-land-planning-permit:
   name: {zh-Hans: 建设用地规划许可证, zh-Hant: 建設用地規劃許可證, en: Planning permit for construction land}
+  issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
   held_by: either
   several: true
 cn-project-planning-permit:
   name: {zh-Hans: 建设工程规划许可证, zh-Hant: 建設工程規劃許可證, en: Planning permit for a construction project}
+  issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
   held_by: either
   several: true
 cn-construction-permit:
   name: {zh-Hans: 建筑工程施工许可证, zh-Hant: 建築工程施工許可證, en: Construction permit}
+  issuer: {zh-Hans: 住房和城乡建设部门, zh-Hant: 住房和城鄉建設部門, en: The housing and construction office}
   held_by: either
   several: true
 cn-mining-licence:
   name: {zh-Hans: 采矿许可证, zh-Hant: 採礦許可證, en: Mining licence}
+  issuer: {zh-Hans: 自然资源部门, zh-Hant: 自然資源部門, en: The natural resources office}
   held_by: either
   several: true

@@ -30,6 +30,7 @@ from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
+from services.cases.filing.drafts import offers
 from services.cases.filing.idempotency import case_filed_with, is_repeat, require_key, require_repeat
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -67,7 +68,8 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     resolved = conditional_documents.resolve(item.description, form)
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing
     attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)
-    if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
+    chosen = offers.move_to_cases(tx, draft, item, form, {case.item: case})
+    if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}) or chosen:
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaration_commands.declare_with_filing(tx, case, filing)
     absent = absences.move_to_case(tx, draft, filing.applicant, resolved, case.number)

@@ -19,6 +19,8 @@ from services.cases.casework.case_file import get_case_file
 from services.cases.core import draft_access
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.waivers import list_waived
+from services.cases.documents.evidence.linked_documents import list_spared
 from services.cases.filing.drafts.queries import get_draft
 from services.cases.hall_queue import booking_times, store
 from services.cases.hall_queue.store import Ticket, hall_days, tickets
@@ -61,7 +63,7 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
         "is_own": _is_own(tx, ticket),
         "draft": None,
         "case": None,
-        "documents": _documents(tx.catalogue.get(item).description, None) if item in tx.catalogue else [],
+        "documents": [],
     }
     # the draft may have been filed or deleted since
     with suppress(NotFound):
@@ -71,6 +73,11 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
         elif detail["is_own"] and ticket.draft:
             begun = get_draft(tx, ticket.draft)
             detail["draft"], detail["documents"] = ticket.draft, _documents(begun["item"], begun["documents"])
+    if not (detail["case"] or detail["draft"]) and item in tx.catalogue:
+        booked = tx.catalogue.get(item)
+        spared = [code for code, way in list_spared(tx, booked).items() if way != "certificate"]
+        spared += list_waived(booked.description, ticket.account or "")
+        detail["documents"] = _documents(booked.description, None, spared)
     return detail
 
 
@@ -116,15 +123,18 @@ def _select_own(tx: Transaction, found: Collection[Ticket]) -> list[Ticket]:
     return own
 
 
-def _documents(item: Mapping[str, Any], state: Mapping[str, Any] | None) -> list[BookedDocument]:
+def _documents(
+    item: Mapping[str, Any], state: Mapping[str, Any] | None, spared: Collection[str] = ()
+) -> list[BookedDocument]:
     """Say of each document whether to bring it. Without the `state` of a draft or a case, the situation is unknown."""
-    status: dict[str, str] = {}
+    status = dict.fromkeys(spared, "spared")
     if state:
         uploaded = [each["code"] for each in state["asked"] if each["files"]]
-        status |= dict.fromkeys(state.get("waived", ()), "if-needed")
+        status |= dict.fromkeys(state.get("waived", ()), "spared")
         status |= dict.fromkeys(state.get("absent", ()), "if-needed")
         status |= dict.fromkeys([*uploaded, *state["seen"]], "provided")
         status |= dict.fromkeys(state["missing"], "bring") | dict.fromkeys(state["fetched"], "fetched")
+        status |= {offer["document"]: "spared" for offer in state.get("offers", ()) if not offer["evidence"]}
     documents: list[BookedDocument] = []
     for each in item.get("documents", ()):
         is_certain = each.get("required") and (state or not Condition.of_entry(each))

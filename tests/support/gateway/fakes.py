@@ -168,6 +168,7 @@ def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
         "seen": [],
         "fetched": [],
         "waived": [],
+        "offers": [],
         **changes,
     }
 

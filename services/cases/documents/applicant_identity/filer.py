@@ -27,6 +27,8 @@ def describe_filer(actor: Actor, account: Mapping[str, Any] | None, now: datetim
     filer["agent"] = account.get("agent")
     if company := account.get("company"):
         filer["company"] = company["name"]
+        if verification := account.get("company_verification"):
+            filer["company_verification"] = verification
     else:
         filer["person"] = {"name": account["name"], "verification": account["verification"]}
     # every visit has level 3, but a code from a phone does not tell the clerk whose phone it is

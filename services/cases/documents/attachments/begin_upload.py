@@ -45,11 +45,13 @@ def begin_attachment(
     length: object,
     metadata: str | None = None,
     idempotency_key: str | None = None,
+    is_reused: bool = False,
 ) -> dict[str, Any]:
     """Reserve room for a file of at most `length` bytes, for a document of a draft or of an open case.
 
     `metadata` is what the client says about the upload. `get_upload` returns it unchanged. If the same file is sent
-    again with the same key, return what is known of it, and `is_there` if it has arrived.
+    again with the same key, return what is known of it, and `is_there` if it has arrived. `is_reused` marks the copy of
+    a file from an earlier case.
     """
     named = domain.require_name(name)
     if metadata is not None:
@@ -81,7 +83,7 @@ def begin_attachment(
     upload_target = for_answer(tx, upload_target, document_rules.code)
     size = _require_length(length)
     _require_quota(tx, upload_target, document_rules, size, uploading=uploading, unfiled=unfiled)
-    attachment = _new_attachment(tx, upload_target, document_rules.code, named, size)
+    attachment = replace(_new_attachment(tx, upload_target, document_rules.code, named, size), is_reused=is_reused)
     if member := tx.actor.member:
         is_private = private_files.is_private_document(tx, upload_target.item, upload_target.item_version, document)
         attachment = replace(attachment, uploaded_by=member, is_private=is_private)

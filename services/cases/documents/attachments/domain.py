@@ -121,6 +121,7 @@ class Attachment:
     added_by: str | None = None
     uploaded_by: str | None = None
     is_private: bool = False
+    is_reused: bool = False
 
     def is_withheld_from(self, member: str | None) -> bool:
         """`member` is None for staff, and for everybody else who does not act for a company."""

@@ -1,16 +1,23 @@
 """Finds reusable files: those that a person has handed in before, for the documents that a draft or case asks for now.
 
-Documents of different items count as the same if they accept the same proofs of the same holder.
+A file fits a document that accepts its type from the same holder.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
 from datetime import timedelta
+from functools import cached_property
 from typing import Any, Final
 
+from chassis.db import feature_gates
+from chassis.db.database import Session
 from onehall.contracts import access as access_terms
 from onehall.contracts.questions import Document
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Link, Links, ServiceContext
+from services.cases.catalogue.links.proposals import Proposer
 from services.cases.core import access_log
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.transaction import Transaction
@@ -29,12 +36,14 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     files of the cases that their mandate covers. The access is logged.
     """
     upload_target = require_target(tx, target)
-    description = joint_documents.described(tx.catalogue, tx.item(upload_target.item, upload_target.item_version))
+    asking = tx.item(upload_target.item, upload_target.item_version)
+    description = joint_documents.described(tx.catalogue, asking)
     asked = map(Document.of, description.get("documents", ()))
     wanted = [document for document in asked if document.source == "applicant" and not document.for_each]
     documents = domain.documents_of(description)
     found: dict[str, list[dict[str, Any]]] = {}
-    numbers: dict[str, str | None] = {}
+    origins: dict[str, tuple[str | None, str]] = {}
+    meaning = _Meanings(tx.session)
     for item, version, file in store.list_filed(
         tx.session, tx.ciphers.files, Scope(upload_target.applicant, tx.actor.mandate), tx.now - MAX_AGE
     ):
@@ -43,14 +52,22 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
         if not private_files.may_reuse(tx.actor, file):
             continue
         filed = next((known for known in tx.item(item, version).documents if known.code == file.document), None)
-        fitting = (document.code for document in reversed(wanted) if filed and is_same_document(filed, document))
-        code = next(fitting, None)
-        # all pages of a document come from one case, the newest that has it
-        if code is not None and numbers.setdefault(code, file.number) == file.number:
-            found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
-    if found:
-        access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DOCUMENT)
-    return found
+        if filed is None:
+            continue
+        for document in wanted:
+            is_same = is_same_document(filed, document) or _is_accepted(
+                meaning.find(filed, tx.item(item, version)), meaning.find(document, asking)
+            )
+            # all pages come from one document of one case, the newest that has it
+            if is_same and origins.setdefault(document.code, (file.number, filed.code)) == (file.number, filed.code):
+                copy = to_check_view(replace(file, document=document.code), documents[document.code])
+                found.setdefault(document.code, []).append(copy)
+    if not found:
+        return {}
+    access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DOCUMENT)
+    # Version skew with 0.5: its `begin_attachment` does not take `is_reused`.
+    is_marked = feature_gates.is_finished(tx.session, "0.6.0")
+    return {code: [file | {"is_reused": is_marked} for file in files] for code, files in found.items()}
 
 
 def is_same_document(filed: Document, wanted: Document) -> bool:
@@ -58,6 +75,50 @@ def is_same_document(filed: Document, wanted: Document) -> bool:
     if filed.holder is None and wanted.holder is not None and has_same_name:
         # the file is from before the link
         return wanted.holder == "applicant" or not filed.is_own_id
-    if set(filed.proofs) != set(wanted.proofs) or (filed.holder or "applicant") != (wanted.holder or "applicant"):
+    if not set(filed.proofs) <= set(wanted.proofs) or (filed.holder or "applicant") != (wanted.holder or "applicant"):
         return False
     return wanted.holder != "other" or has_same_name
+
+
+def _is_accepted(filed: Link | None, wanted: Link | None) -> bool:
+    """A file for "A or B" may be either, so it fits only where both are accepted. Two others may be two people."""
+    if filed is None or wanted is None or not filed.types:
+        return False
+    return filed.holder == wanted.holder != "other" and set(filed.types) <= set(wanted.types)
+
+
+class _Meanings:
+    """Says what documents are by their names today, so that files from before a link count. A sure proposal suffices,
+    because people see a file before they use it."""
+
+    def __init__(self, session: Session) -> None:
+        self._session = session
+        self._found: dict[tuple[str, int, str], Link | None] = {}
+
+    def find(self, document: Document, item: ServiceItem) -> Link | None:
+        key = (item.code, item.version, document.code)
+        if key not in self._found:
+            self._found[key] = self._read(document, item)
+        return self._found[key]
+
+    def _read(self, document: Document, item: ServiceItem) -> Link | None:
+        if document.holder or not all(code.startswith("paper-") for code in document.proofs):
+            return Link(document.proofs, document.holder or "applicant")
+        name = document.name["zh-Hans"]
+        service = ServiceContext.of(
+            item.description | {"documents": dict(enumerate(item.description.get("documents", ())))}
+        )
+        if confirmed := self._links.find(name, service):
+            return confirmed
+        proposal = self._proposer.propose(name)
+        if proposal and proposal.is_sure and not service.needs_own_link(name, proposal.link):
+            return proposal.link
+        return None
+
+    @cached_property
+    def _links(self) -> Links:
+        return link_store.load(self._session)
+
+    @cached_property
+    def _proposer(self) -> Proposer:
+        return Proposer(self._links.types.values())

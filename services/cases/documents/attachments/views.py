@@ -32,6 +32,8 @@ def attachment_view(attachment: Attachment) -> AttachmentView:
 def listed_view(attachment: Attachment, member: str | None) -> AttachmentView:
     """A member learns only that a colleague's private file was handed in. Its name may be the ID number."""
     view = attachment_view(attachment)
+    if attachment.is_reused:
+        view["is_reused"] = True
     if attachment.is_withheld_from(member):
         view.update({"name": "", "sha256": None, "is_withheld": True})
     return view

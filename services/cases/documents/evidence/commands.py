@@ -8,9 +8,8 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis.db import job_scheduler
-from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from chassis.domain.deadline_recalculation import last_day, recalculated_data
+from chassis.domain.deadline_recalculation import last_day, recalculated_data, with_revision
 from chassis.domain.working_days import day_of, end_of
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput, NotFound
@@ -20,7 +19,7 @@ from services.cases.core import store as cases
 from services.cases.core.draft_access import parse_id
 from services.cases.core.locking_and_history import add_history_entry, as_platform, lock_or_reschedule
 from services.cases.core.transaction import Transaction
-from services.cases.documents.evidence import domain, joint_sharing, source_answers, store
+from services.cases.documents.evidence import domain, invalidation_on_form_change, joint_sharing, source_answers, store
 from services.cases.documents.evidence.domain import Answer, Content, Evidence
 from services.cases.documents.evidence.source_requests_and_history import (
     LIMIT,
@@ -138,7 +137,7 @@ def pass_limit(tx: Transaction, due: Due) -> None:
     facts = {"document": evidence.document, "giver": evidence.source}
     if domain.is_shared(evidence):
         facts |= {"joint": case.joint or "-"}
-    else:
+    elif not evidence.is_instant:
         evidence = replace(evidence, sequence=evidence.sequence + 1)
         emit_to_source(tx.session, evidence, case, EvidenceOverdue, SYSTEM)
     store.save(tx.session, evidence)
@@ -158,6 +157,9 @@ def recalculate_deadline(tx: Transaction, due: Due) -> None:
         return
     evidence = locked[0]
     assert evidence.due_at is not None  # noqa: S101 - a constraint of the table guarantees it
+    if evidence.is_instant:
+        job_scheduler.at(tx.session, evidence.due_at, LIMIT, evidence.id, with_revision(tx.calendars))
+        return
     calendar, today = tx.calendars.of(case.region), day_of(tx.now)
     last = last_day(calendar, due.data, day_of(evidence.due_at) - timedelta(days=1), today, may_move_back=False)
     until = end_of(last)
@@ -180,12 +182,18 @@ def follow(tx: Transaction, case: Case) -> None:
             store.save(tx.session, take_back(tx, case, evidence, domain.ended(evidence), SYSTEM))
 
 
-def require_not_fetched(session: Session, number: str, documents: set[str | None]) -> None:
-    """Raise `InvalidInput` for each document that staff request from the applicant although it is being fetched."""
-    fetched = [
-        each.document
-        for each in store.list_states(session, number)
-        if each.document in documents and each.status in domain.FETCHED
-    ]
+def release_requested(tx: Transaction, case: Case, documents: set[str | None]) -> None:
+    """Raise `InvalidInput` for each document that staff request from the applicant although it is being fetched.
+
+    A certificate that the applicant has chosen may be the wrong one, or revoked since. So they choose again.
+    """
+    fetched = []
+    for evidence in store.list_states(tx.session, case.number):
+        if evidence.document not in documents or evidence.status not in domain.FETCHED:
+            continue
+        if evidence.is_instant and evidence.origin == domain.CERTIFICATE:
+            invalidation_on_form_change.end(tx, case, evidence, store.ASKED_AGAIN)
+        else:
+            fetched.append(evidence.document)
     if fetched:
-        raise InvalidInput([{"pointer": "/missing", "rule": "evidence.fetched", "value": each} for each in fetched])
+        raise InvalidInput([{"pointer": "/missing", "rule": "evidence.fetched", "value": code} for code in fetched])

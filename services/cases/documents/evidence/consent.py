@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
@@ -12,9 +12,18 @@ from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, name
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.locking_and_history import require_own
 from services.cases.core.transaction import Transaction
-from services.cases.documents.evidence import domain, invalidation_on_form_change, joint_sharing, source_answers, store
+from services.cases.documents.evidence import (
+    domain,
+    invalidation_on_form_change,
+    joint_sharing,
+    linked_consent,
+    source_answers,
+    store,
+)
+from services.cases.documents.evidence.choices import ChoiceFinder
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
+from services.cases.documents.evidence.linked_consent import Ask
 from services.cases.documents.evidence.source_lookup import form_of
 from services.cases.documents.evidence.source_requests_and_history import (
     ask_source,
@@ -29,15 +38,13 @@ from services.cases.rules.workflow import states
 NO_AGREEMENT: Final = "no-agreement"
 """The reason why an organisation cannot be asked: no agreement covers the request."""
 
-Ask = Callable[[Evidence, Mapping[str, str]], Evidence]
-"""A function that asks the source for evidence by these search keys, and returns the evidence in its new state."""
 
-
-def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
+def consent(tx: Transaction, number: str, document: object, choice: str | None = None) -> dict[str, Any]:
     """Record the applicant's consent for one document, and fetch it or ask its source.
 
     A repeated consent changes nothing, unless nothing was found, or the document belongs to previous answers: then the
     source is asked again. A consent for a part of a joint case counts for all parts that need the same document.
+    `choice` says how a linked document is provided; the default is the best way.
     """
     case, form = require_own(tx, number)
     if case.status not in states.OPEN:
@@ -56,7 +63,13 @@ def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
     def ask(requested: Evidence, keys: Mapping[str, str]) -> Evidence:
         return ask_source(tx, case, requested, source, keys, tx.actor)
 
-    evidence, content = fetch(tx, evidence, source, form, ask, is_for_all=is_for_all)
+    if source.is_linked:
+        choices = ChoiceFinder(tx, case.applicant, [source]).find(source, case.item, form)
+        chosen = linked_consent.require_choice(choices, choice, "/choice")
+        begun = linked_consent.find_content(tx, chosen, source, form)
+        evidence, content = linked_consent.fetch(tx, evidence, chosen, begun, ask, is_for_all=is_for_all)
+    else:
+        evidence, content = fetch(tx, evidence, source, form, ask, is_for_all=is_for_all)
     enter_fetched(tx, case, evidence, tx.actor)
     if evidence.status == domain.USED:
         item = tx.item(case.item, case.item_version).description

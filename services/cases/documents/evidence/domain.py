@@ -83,6 +83,11 @@ MAX_ASKS: Final = 3
 """The largest number of times that the source is asked for one document of one case by the same answers."""
 DEFAULT_ANSWER_DAYS: Final = 3
 """How many working days the source has to answer, if the item gives no number."""
+INSTANT_TIMEOUT: Final = timedelta(minutes=5)
+"""How long a register has to respond if nobody else is asked."""
+HOLDER_NAME: Final = "full_name"
+RESULT_NUMBER: Final = "result_number"
+"""The field that says which of the applicant's certificates they have chosen."""
 CONSENT_TERM: Final = timedelta(days=180)
 MAX_VALID_DAYS: Final = 3_660
 MAX_REASON: Final = 500
@@ -94,6 +99,10 @@ class Source:
 
     `keys` map each search key of the source to the form field that has its value. `is_issued_here` says that the
     document is the result of an item, so the applicant may hold a certificate of it.
+
+    A linked document has no `keys`, but `types`, any of which suffices. Its `paper` and `code` are empty, because the
+    applicant chooses among what is available then (`choices`). `holder_fields` are the questions that say whom the
+    form is about.
     """
 
     document: str
@@ -103,6 +112,12 @@ class Source:
     keys: Mapping[str, str]
     answer_days: int = DEFAULT_ANSWER_DAYS
     is_issued_here: bool = False
+    types: tuple[str, ...] = ()
+    holder_fields: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def is_linked(self) -> bool:
+        return bool(self.types)
 
     def keys_in(self, form: Mapping[str, Any]) -> dict[str, str]:
         """Return the search keys with their values from the form."""
@@ -141,6 +156,8 @@ class Evidence:
     was_late: bool = False
     draft: str | None = None
     asks_before: int = 0
+    is_instant: bool = False
+    """Whether only what responds at once may be asked. The source's staff and systems then get no request."""
 
     def may(self, act: str) -> bool:
         if act == WITHDRAW and self.draft and self.status == USED:
@@ -243,6 +260,10 @@ def shared(evidence: Evidence, other: Evidence) -> Evidence:
     """Copy the state and the consent from the evidence of another part of the joint case."""
     return replace(
         evidence,
+        paper=other.paper,
+        source_kind=other.source_kind,
+        source=other.source,
+        is_instant=other.is_instant,
         status=other.status,
         consented_at=other.consented_at,
         consented_until=other.consented_until,

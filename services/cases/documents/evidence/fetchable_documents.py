@@ -12,7 +12,7 @@ from services.cases.catalogue.joint_parts import parts_of
 from services.cases.core.transaction import Transaction, TransactionFactory
 from services.cases.documents.evidence import domain, views
 from services.cases.documents.evidence.domain import Source
-from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.documents.evidence.source_lookup import list_keyed_sources
 from services.cases.documents.evidence_sources import store as source_store
 from services.cases.documents.evidence_sources.agreements import allowing
 from services.cases.rules import validation
@@ -55,7 +55,7 @@ def described(
 
 def _views(tx: Transaction, item: Mapping[str, Any], fields: Mapping[str, str]) -> Iterator[dict[str, Any]]:
     names = {each["code"]: each["name"] for each in item["documents"]}
-    for each in askable(tx, sources_of(item, tx.catalogue).values(), item["code"]):
+    for each in askable(tx, list_keyed_sources(item, tx.catalogue).values(), item["code"]):
         keys = [fields[key] if fields else key for key in each.keys.values() if not fields or key in fields]
         view = views.source_view(each, tx.catalogue, names[each.document], keys)
         yield view | {"items": [{"item": item["code"], "item_name": item["name"]}]}
@@ -86,7 +86,7 @@ def require_consents(documents: Sequence[str] | None) -> tuple[str, ...]:
 def documents_of(catalogue: Catalogue, description: Mapping[str, Any]) -> set[str]:
     """Return the codes of documents that a filing may consent to."""
     items = [item for item, _, is_later in items_of_form(catalogue, description) if not is_later]
-    return {document for item in items for document in sources_of(item, catalogue)}
+    return {document for item in items for document in list_keyed_sources(item, catalogue)}
 
 
 def with_fetched(transaction: TransactionFactory, catalogue: Catalogue, description: dict[str, Any]) -> dict[str, Any]:

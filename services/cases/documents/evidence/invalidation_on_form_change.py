@@ -27,8 +27,11 @@ def fits(source: Source, form: Mapping[str, Any], content: Content) -> bool:
     """Return whether the document was found by the answers that the form has now.
 
     An answer still fits if only its spelling differs, or if it was corrected to the value in the document, such as a
-    misspelt name.
+    misspelt name. A linked document fits unless the form names another holder.
     """
+    if source.is_linked:
+        named = {key: str(form[field]) for key, field in source.holder_fields.items() if form.get(field)}
+        return all(is_one(named[key], value) for key, value in content.keys.items() if key in named)
     search_keys, fields = source.keys_in(form), content.fields
     return search_keys.keys() == content.keys.keys() and all(
         is_one(value, content.keys[key]) or (key in fields and is_one(value, str(fields[key])))
@@ -78,10 +81,10 @@ def follow_form(tx: Transaction, item: ServiceItem, case: Case, form: Mapping[st
     return ended
 
 
-def end(tx: Transaction, case: Case, evidence: Evidence) -> Evidence:
+def end(tx: Transaction, case: Case, evidence: Evidence, reason: str = ANSWERS_CHANGED) -> Evidence:
     """End the consent and delete what was found. The applicant can consent again, and the source then searches by the
     answers of today."""
-    store.end_consent(tx.session, evidence.id, ANSWERS_CHANGED, tx.now)
+    store.end_consent(tx.session, evidence.id, reason, tx.now)
     store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     restarted = take_back(tx, case, evidence, domain.restarted(evidence), tx.actor)
     store.save(tx.session, restarted)

@@ -29,7 +29,7 @@ from services.cases.documents.evidence import domain, fetchable_documents, sourc
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.invalidation_on_form_change import fits
-from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.documents.evidence.source_lookup import HOLDER_KEYS, sources_of
 from services.cases.documents.evidence.source_requests_and_history import (
     LEFT,
     LIMIT,
@@ -55,6 +55,9 @@ class Need:
     def is_for(self, document_kind: str, kind: str, source: str, content: Content) -> bool:
         """Return whether the part needs this kind of document from this source about this person."""
         own = self.source
+        if own.is_linked:
+            is_by_holder = content.keys.keys() <= set(HOLDER_KEYS.values())
+            return document_kind in own.types and is_by_holder and fits(own, self.form, content)
         return (own.paper, own.kind, own.code) == (document_kind, kind, source) and fits(own, self.form, content)
 
     def is_met_by(self, evidence: Evidence, content: Content) -> bool:
@@ -257,7 +260,7 @@ def _give(
     there = {each.document: each for each in store.list_states(tx.session, number, for_update=True)}
     known = there.get(need.source.document)
     own = known or new_of(case, need.source)
-    allowed = source_answers.allowed_to(tx, own)
+    allowed = source_answers.allowed_to(tx, domain.shared(own, other))
     if own.status not in domain.MAY[domain.CONSENT] or allowed is None:
         return
     if known and not has_consented and known.status in (domain.WANTED, domain.DECLINED):

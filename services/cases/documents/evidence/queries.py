@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -28,7 +29,8 @@ from services.cases.documents.evidence import (
     store,
     views,
 )
-from services.cases.documents.evidence.domain import EXPIRED, Content, Evidence
+from services.cases.documents.evidence.choices import Choice, ChoiceFinder, describe_choices
+from services.cases.documents.evidence.domain import EXPIRED, Content, Evidence, Source
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence_sources import store as source_store
 from services.cases.documents.evidence_sources.agreements import allowing
@@ -92,13 +94,17 @@ def evidence_of(
         else {}
     )
     sources = sources_of(conditional_documents.resolve(item.description, form, there), tx.catalogue)
-    left = [source for document, source in sources.items() if document not in there]
+    left = [source for document, source in sources.items() if document not in there and not source.is_linked]
     askable = {each.document for each in fetchable_documents.askable(tx, left, case.item)}
     certificates = [
         each.origin_id for each, _ in there.values() if each.origin == domain.CERTIFICATE and each.origin_id
     ]
     taken_back = results.list_ended(tx.session, certificates)
     may_act = is_own and is_open
+    choices = _find_choices(tx, case, form, sources, there) if may_act else {}
+    for document, (first, *_) in choices.items():
+        sources[document] = replace(sources[document], paper=first.paper, kind=first.source_kind, code=first.source)
+        askable.add(document)
     needs = (
         joint_sharing.needs_of(tx, case.joint)
         if may_act and case.joint and joint_sharing.acts_for_all(tx.session, tx.actor, case)
@@ -121,10 +127,35 @@ def evidence_of(
         may = _may(evidence, content, compared) if may_act else []
         seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=is_shown)
         seen |= {"is_taken_back": evidence.origin_id in taken_back, "also_for": also_for}
+        if evidence.is_instant and evidence.origin != domain.CERTIFICATE:
+            seen["is_from_register"] = True
         shown.append(seen | {"check": form_comparison.view(compared, item.description, reasons.get(evidence.id))})
-    if any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
+    _add_choices(tx, [view for view in shown if sources[view["document"]].is_linked], choices)
+    has_certificate = any(choice.certificate for found in choices.values() for choice in found)
+    if has_certificate or any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
         access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return shown
+
+
+def _find_choices(
+    tx: Transaction,
+    case: Case,
+    form: Mapping[str, Any],
+    sources: Mapping[str, Source],
+    existing: Mapping[str, tuple[Evidence, Content]],
+) -> dict[str, list[Choice]]:
+    """Return the linked documents to which the applicant can consent now, with their choices."""
+    settled = {code for code, (evidence, _) in existing.items() if not evidence.may(domain.CONSENT)}
+    linked = [source for source in sources.values() if source.is_linked and source.document not in settled]
+    finder = ChoiceFinder(tx, case.applicant, linked)
+    return {source.document: found for source in linked if (found := finder.find(source, case.item, form))}
+
+
+def _add_choices(tx: Transaction, linked: list[dict[str, Any]], choices: Mapping[str, list[Choice]]) -> None:
+    for view in linked:
+        view["choices"] = describe_choices(tx, choices.get(view["document"], []))
+        if not view["choices"]:
+            view["may"] = [action for action in view["may"] if action != domain.CONSENT]
 
 
 def _answering_since(tx: Transaction, case: Case) -> datetime | None:

@@ -31,10 +31,12 @@ class EvidenceEntrypoints(CasesBase):
             return {"items": found, "next": None}
 
     @rpc
-    def consent_to_evidence(self, number: str, document: str, id_number: str | None = None) -> dict[str, Any]:
+    def consent_to_evidence(
+        self, number: str, document: str, id_number: str | None = None, choice: str | None = None
+    ) -> dict[str, Any]:
         """Record a consent. `id_number` is the applicant's ID number as `identity` has confirmed it."""
         with self.transaction(id_number) as tx, evidence_queries.with_allowed_actions(tx, number, document):
-            return consent.consent(tx, number, document)
+            return consent.consent(tx, number, document, choice)
 
     @rpc
     def decide_on_evidence(self, number: str, document: str, action: str, reason: str | None = None) -> dict[str, Any]:

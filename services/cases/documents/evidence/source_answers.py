@@ -50,8 +50,8 @@ def is_source(tx: Transaction, evidence: Evidence) -> bool:
     may_inherit = bool(source and tx.actor.successors) and evidence.source_kind == domain.DEPARTMENT
     if not (is_asked or may_inherit):
         return False
-    if domain.is_shared(evidence) or not evidence.number:
-        # the request was made for another part of the joint case, or for a draft, and only registers answer for drafts
+    if domain.is_shared(evidence) or not evidence.number or evidence.is_instant:
+        # the request was made for another part of the joint case, or only to a register, as for every draft
         return False
     if is_asked and roles.is_api_client(tx.actor) and tx.actor.region is None:
         return True

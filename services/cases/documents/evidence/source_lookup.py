@@ -3,23 +3,75 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, Final
 
 from onehall.contracts.questions import Document
-from services.cases.catalogue.evidence_kinds import all_kinds
+from onehall.contracts.questions.form import ID_CARD
+from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER, all_kinds
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.registry_kinds import list_holder_keys
 from services.cases.catalogue.result_fields import stated_in
-from services.cases.documents.evidence.domain import DEFAULT_ANSWER_DAYS, DEPARTMENT, ORGANISATION, Source
+from services.cases.documents.evidence.domain import DEFAULT_ANSWER_DAYS, DEPARTMENT, HOLDER_NAME, ORGANISATION, Source
 from services.cases.rules import answer_validation
+
+HOLDER_KEYS: Final = {facts.ID_NUMBER: ID_NUMBER, facts.CREDIT_CODE: CREDIT_CODE, facts.NAME: HOLDER_NAME}
 
 
 def sources_of(item: Mapping[str, Any], catalogue: Catalogue) -> dict[str, Source]:
     """Map the code of each document that can be fetched to its source. `item` is the description of the item.
 
-    A document without `keys` cannot be fetched, because its source could not search for it.
+    A source searches by the document's `keys`, or for a linked one by the account's verified number.
     """
+    linked = {source.document: source for source in list_linked_sources(item, catalogue)}
+    return list_keyed_sources(item, catalogue) | linked
+
+
+def list_keyed_sources(item: Mapping[str, Any], catalogue: Catalogue) -> dict[str, Source]:
     found = (_source(Document.of(document), item, catalogue) for document in item.get("documents", ()))
     return {source.document: source for source in found if source is not None}
+
+
+def list_linked_sources(item: Mapping[str, Any], catalogue: Catalogue) -> list[Source]:
+    # a service that changes or ends a licence asks which one in its form
+    own_result = item.get("result", {}).get("code")
+    sources = []
+    for document in map(Document.of, item.get("documents", ())):
+        types = tuple(
+            code
+            for code in list_linked_types(document)
+            if code != own_result and (list_holder_keys(code) or catalogue.issuer_of(code))
+        )
+        if types:
+            source = Source(
+                document=document.code,
+                paper="",
+                kind=DEPARTMENT,
+                code="",
+                keys={},
+                is_issued_here=any(map(catalogue.issuer_of, types)),
+                types=types,
+                holder_fields=find_holder_fields(item),
+            )
+            sources.append(source)
+    return sources
+
+
+def list_linked_types(document: Document) -> list[str]:
+    """The ID card is left out: it is waived once a clerk has seen it, and a register must not lower that level."""
+    is_of_row = document.for_each or "--" in document.code
+    if document.holder != "applicant" or document.source != "applicant" or document.keys or is_of_row:
+        return []
+    return [code for code in document.proofs if code != ID_CARD]
+
+
+def find_holder_fields(item: Mapping[str, Any]) -> dict[str, str]:
+    """Map what identifies a holder to the first question that asks for it."""
+    fields: dict[str, str] = {}
+    for name, question in item.get("form", {}).get("properties", {}).items():
+        if key := HOLDER_KEYS.get(question.get(facts.MARK)):
+            fields.setdefault(key, name)
+    return fields
 
 
 def either_way(documents: Iterable[Mapping[str, Any]]) -> set[str]:

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.domain.deadline_recalculation import deadline_data
+from chassis.domain.deadline_recalculation import deadline_data, with_revision
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM, Actor
@@ -91,9 +91,14 @@ def due_at(tx: Transaction, source: Source, region: str, asked_at: datetime | No
 def ask_source(
     tx: Transaction, case: Case, evidence: Evidence, source: Source, keys: Mapping[str, str], actor: Actor
 ) -> Evidence:
-    asked = domain.asked(evidence, tx.now, due_at(tx, source, case.region))
-    emit_request(tx, case, asked, source, actor)
-    # the source's register is asked too, if it has one; all subscribers get the event anyway
+    if evidence.is_instant:
+        until = tx.now + domain.INSTANT_TIMEOUT
+        asked = replace(domain.asked(evidence, tx.now, until), sequence=evidence.sequence)
+        job_scheduler.at(tx.session, until, LIMIT, asked.id, with_revision(tx.calendars))
+    else:
+        asked = domain.asked(evidence, tx.now, due_at(tx, source, case.region))
+        emit_request(tx, case, asked, source, actor)
+    # the source's register is asked too, if it has one
     ask_register(tx, asked, keys)
     return asked
 
@@ -182,6 +187,8 @@ def take_back(tx: Transaction, case: Case, before: Evidence, after: Evidence, ac
     source_commands.withdraw(tx.session, before.id, tx.now)
     if case.joint:
         job_scheduler.at(tx.session, tx.now, LEFT, before.id, {})
+    if before.is_instant:
+        return after
     withdrawn = replace(after, sequence=before.sequence + 1)
     emit_to_source(tx.session, withdrawn, case, EvidenceWithdrawn, actor)
     return withdrawn

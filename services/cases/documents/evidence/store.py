@@ -32,11 +32,7 @@ _READ = {
 }
 _WRITTEN = {"id": "CAST(:id AS uuid)", "draft": "CAST(:draft AS uuid)", "number": "nullif(:number, '')"}
 _COLUMNS = ", ".join(_READ.get(name, name) for name in _NAMES)
-_CHANGING = tuple(
-    name
-    for name in _NAMES
-    if name not in ("id", "number", "draft", "document", "paper", "source_kind", "source", "applicant", "item")
-)
+_CHANGING = tuple(name for name in _NAMES if name not in ("id", "number", "draft", "document", "applicant"))
 _INSERT = text(
     f"""
     INSERT INTO evidence ({", ".join(_NAMES)})
@@ -61,10 +57,13 @@ _OF_FILED_DRAFT = text(
 )
 _DOCUMENTS_OF_DRAFTS = text(
     "SELECT CAST(draft AS text) AS draft, array_agg(document) AS documents FROM evidence"
-    " WHERE draft = ANY (CAST(:drafts AS uuid[])) AND status = ANY (:statuses) GROUP BY 1"
+    " WHERE draft = ANY (CAST(:drafts AS uuid[])) AND status = ANY (:statuses)"
+    " AND NOT (is_instant AND status = 'asked') GROUP BY 1"
 )
 _NUMBER = text("SELECT number FROM evidence WHERE id = CAST(:id AS uuid)")
-_HAND_OVER = text("UPDATE evidence SET number = :number, draft = NULL WHERE id = CAST(:id AS uuid)")
+_HAND_OVER = text(
+    "UPDATE evidence SET number = :number, draft = NULL, document = :document WHERE id = CAST(:id AS uuid)"
+)
 _END_OF_DRAFTS = text(
     """
     UPDATE evidence SET status = 'ended', content = NULL, due_at = NULL, draft = NULL
@@ -100,6 +99,12 @@ _STATUSES_OF_JOINT = text(
     "SELECT number, document, status FROM evidence"
     " WHERE number IN (SELECT number FROM joint_parts WHERE joint = :joint)"
 )
+_FETCHED_OF_JOINT = text(
+    """
+    SELECT code FROM evidence JOIN unnest(CAST(:codes AS text[])) AS code ON document = code_in_part(number, code)
+    WHERE number IN (SELECT number FROM joint_parts WHERE joint = :joint) AND status IN ('asked', 'provided', 'used')
+    """
+)
 _UNSEEN = text(
     f"""
     SELECT {_COLUMNS} FROM evidence
@@ -112,7 +117,7 @@ _WAITING = text(
     SELECT {_COLUMNS} FROM evidence
     WHERE source_kind = :kind AND status IN ('asked', 'overdue') AND origin IS NULL
         AND (source = :department OR CAST(:department_rules AS jsonb) IS NOT NULL AND source = ANY (:department_codes))
-        AND EXISTS (
+        AND NOT is_instant AND EXISTS (
             SELECT FROM cases WHERE cases.number = evidence.number AND {in_area("cases.region")} AND {is_unrelated()}
                 AND {in_department("evidence.source", "cases.region", "NULL")}
         )
@@ -131,7 +136,8 @@ _OF_APPLICANT = text(
 _LAG = text(
     """
     SELECT source, count(*) FILTER (WHERE status = 'overdue') AS overdue, min(asked_at) AS oldest
-    FROM evidence WHERE status IN ('asked', 'overdue') AND origin IS NULL AND number IS NOT NULL GROUP BY source
+    FROM evidence WHERE status IN ('asked', 'overdue') AND origin IS NULL AND number IS NOT NULL AND NOT is_instant
+    GROUP BY source
     """
 )
 _ADD_CONSENT = text(
@@ -230,9 +236,9 @@ def number_of(session: Session, evidence_id: str) -> str:
     return session.execute(_NUMBER, {"id": evidence_id}).scalar_one_or_none() or ""
 
 
-def hand_over(session: Session, evidence_id: str, number: str) -> None:
+def hand_over(session: Session, evidence: Evidence) -> None:
     """Give the evidence of a draft to the case that the draft has become."""
-    session.execute(_HAND_OVER, {"id": evidence_id, "number": number})
+    session.execute(_HAND_OVER, {"id": evidence.id, "number": evidence.number, "document": evidence.document})
 
 
 def end_of_drafts(session: Session, applicant: str, draft: str | None, item: str | None) -> list[str]:
@@ -259,6 +265,11 @@ def list_unseen(session: Session, joint: str) -> list[Evidence]:
 def list_statuses_of_joint(session: Session, joint: str) -> dict[tuple[str, str], str]:
     """Map (case, document) to the status, for all parts of a joint case."""
     return {(row.number, row.document): row.status for row in session.execute(_STATUSES_OF_JOINT, {"joint": joint})}
+
+
+def list_fetched_of_joint(session: Session, joint: str, codes: set[str]) -> set[str]:
+    """`codes` are those of the joint case, which may differ from its parts'."""
+    return set(session.scalars(_FETCHED_OF_JOINT, {"joint": joint, "codes": sorted(codes)}))
 
 
 def list_earlier(

@@ -13,9 +13,11 @@ from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import domain, fetchable_documents
+from services.cases.documents.evidence.choices import ChoiceFinder, find_best
 from services.cases.documents.evidence.consent import NO_AGREEMENT, is_own
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.invalidation_on_form_change import ANSWERS_CHANGED, fits
+from services.cases.documents.evidence.linked_consent import find_content
 from services.cases.documents.evidence.source_lookup import sources_of
 
 NOT_FETCHED: Final = "not-fetched"
@@ -36,6 +38,10 @@ def find_unused(
 ) -> dict[str, str]:
     """Map the documents whose consents cannot be used for this item to the reasons."""
     sources = sources_of(conditional_documents.resolve(item.description, form), tx.catalogue)
+    # what has not arrived for a linked document is simply missing (`drafts.offers`)
+    linked = {code: source for code, source in sources.items() if source.is_linked}
+    asked = [(found, content) for found, content in asked if not found.is_instant and found.document not in linked]
+    finder = ChoiceFinder(tx, applicant, [linked[code] for code in documents if code in linked])
     kept = _kept(asked, sources, form)
     lost = [each.document for each, _ in asked if each.status in domain.FETCHED and each.document not in kept]
     reasons = {document: ANSWERS_CHANGED for document in lost if document not in documents}
@@ -43,7 +49,13 @@ def find_unused(
     left = [each for each in documents if each not in kept or kept[each].status in domain.MAY[domain.CONSENT]]
     askable = fetchable_documents.askable(tx, [sources[each] for each in left if each in sources], item.code)
     for document in left:
-        if document in kept and not kept[document].may(domain.CONSENT):
+        if source := linked.get(document):
+            best = find_best(finder.find(source, item.code, form))
+            if best is None:
+                reasons[document] = NOT_FETCHED
+            elif find_content(tx, best, source, form) is None:
+                reasons[document] = NOT_OWN
+        elif document in kept and not kept[document].may(domain.CONSENT):
             reasons[document] = ASKED_TOO_OFTEN
         elif reason := _hindrance(tx, applicant, form, sources.get(document), askable):
             reasons[document] = reason

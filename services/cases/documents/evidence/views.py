@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Final
 
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.registry_kinds import GENERAL_FIELDS
 from services.cases.catalogue.result_fields import stated_in
 from services.cases.core.views import time_view
 from services.cases.documents.evidence import domain
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.source_lookup import form_of
 from services.cases.documents.evidence_sources.agreements import Allowed
+
+_RESULT_NUMBER: Final = {"zh-Hans": "文书编号", "zh-Hant": "文書編號", "en": "Document number"}
 
 
 def source_view(source: Source, catalogue: Catalogue, name: Mapping[str, str], keys: Sequence[str]) -> dict[str, Any]:
@@ -67,7 +70,7 @@ def evidence_view(
         "paper": evidence.paper,
         "source_kind": evidence.source_kind,
         "source": evidence.source,
-        "source_name": source_name(evidence.paper, catalogue),
+        "source_name": _name_issuer(evidence, catalogue),
         "status": evidence.status,
         "may": may,
         "consented_at": _time(evidence.consented_at),
@@ -78,7 +81,9 @@ def evidence_view(
         "origin": evidence.origin,
         "reason": content.reason if is_shown else None,
         "fields": dict(content.fields) if is_shown else {},
-        "labels": _labels(evidence.paper, catalogue) if is_shown else {},
+        "labels": _labels(evidence.paper, catalogue) | list_labels(evidence.paper, catalogue, content.fields)
+        if is_shown
+        else {},
         "is_lost": bool(content.is_lost) and is_shown,
     }
 
@@ -135,6 +140,17 @@ def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | No
     issuer = catalogue.issuer_of(document_kind)
     if issuer is not None:
         return catalogue.authority_name(issuer)
+    return find_type_issuer(document_kind, catalogue)
+
+
+def _name_issuer(evidence: Evidence, catalogue: Catalogue) -> dict[str, str] | None:
+    if not evidence.is_instant:
+        return source_name(evidence.paper, catalogue)
+    # several offices may issue a linked type, here and elsewhere
+    return None if evidence.origin == domain.CERTIFICATE else find_type_issuer(evidence.paper, catalogue)
+
+
+def find_type_issuer(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
     issued_by: dict[str, str] | None = catalogue.document_kinds.get(document_kind, {}).get("issuer")
     return issued_by
 
@@ -144,6 +160,16 @@ def document_kind_name(document_kind: str, catalogue: Catalogue) -> dict[str, st
     if issuer is not None:
         return dict(issuer.description["result"]["name"])
     return dict(catalogue.document_kinds.get(document_kind, {}).get("name", {"zh-Hans": document_kind}))
+
+
+def list_labels(document_kind: str, catalogue: Catalogue, names: Iterable[str]) -> dict[str, Any]:
+    """Return the labels of these fields. The document may be from a library, or from any service of its family."""
+    fields = GENERAL_FIELDS | {domain.RESULT_NUMBER: {"x-title": _RESULT_NUMBER}}
+    for item in catalogue.family_of(document_kind):
+        fields |= stated_in(item.description)
+    labels = {name: {"title": field["x-title"], "values": field.get("x-labels", {})} for name, field in fields.items()}
+    labels |= _labels(document_kind, catalogue)
+    return {name: labels[name] for name in names if name in labels}
 
 
 def _labels(document_kind: str, catalogue: Catalogue) -> dict[str, Any]:

@@ -32,9 +32,13 @@ def add_registry(
     kinds: Sequence[str],
     plain: bool,
     now: datetime,
+    is_library: bool = False,
 ) -> Registry:
-    """Add a register that answers for `owner`, a department or an organisation. An existing register is changed."""
-    is_department = owner in known.departments
+    """Add a register that answers for `owner`, a department or an organisation. An existing register is changed.
+
+    A library is the government's own and needs no agreement, even if its owner has no service in this city.
+    """
+    is_department = is_library or owner in known.departments
     registry = Registry(name, owner, is_department, url.rstrip("/"), client_id, tuple(dict.fromkeys(kinds)))
     domain.require_registry(registry, known, plain=plain)
     previous = store.get_registry(session, name)

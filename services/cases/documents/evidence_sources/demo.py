@@ -9,10 +9,21 @@ from services.cases.documents.evidence_sources import store
 from services.cases.documents.evidence_sources.agreements import Terms
 from services.cases.documents.evidence_sources.domain import Registry
 
+_IN_LIBRARY = (
+    "social-security-card",
+    "marriage-certificate",
+    "cn-residence-permit",
+    "cn-driving-licence",
+    "cn-disability-card",
+    "cn-retirement-certificate",
+    "cn-employment-card",
+    "cn-credit-code-certificate",
+)
 REGISTERS = {
     "hospital": ("city-hospital", False, ("birth-medical-certificate",)),
     "households": ("public-security", True, ("household-register", "resident-identity-card")),
     "licences": ("market-regulation", True, ("company-licence",)),
+    "library": ("provincial-library", True, _IN_LIBRARY),
 }
 """Map each register to its owner, whether that is a department, and its kinds of evidence. The name of a register is
 also the path of its URL."""

@@ -45,6 +45,7 @@ class ClaimedQuestion:
     item: str
     attempts: int
     keys: Mapping[str, str] = field(repr=False)
+    national_code: str | None = None
 
 
 def require_registry(registry: Registry, known: Known, *, plain: bool) -> None:

@@ -62,7 +62,7 @@ _CLAIM = text(
         ORDER BY due.next_attempt_at, due.id LIMIT :most
     )
     RETURNING CAST(id AS text) AS id, CAST(evidence AS text) AS evidence, number, asks, registry, kind, item,
-        attempts, keys
+        attempts, keys, (SELECT national_code FROM document_type_sources WHERE type = kind) AS national_code
     """
 ).bindparams(bindparam("now", type_=DateTime(timezone=True)), bindparam("taken_until", type_=DateTime(timezone=True)))
 
@@ -180,7 +180,11 @@ def claim(
             finish(session, row.id, "sealed-otherwise", now)
         else:
             about = (row.id, row.evidence, row.number, row.asks)
-            claimed.append(ClaimedQuestion(*about, by_name[row.registry], row.kind, row.item, row.attempts, keys))
+            claimed.append(
+                ClaimedQuestion(
+                    *about, by_name[row.registry], row.kind, row.item, row.attempts, keys, row.national_code
+                )
+            )
     return claimed
 
 

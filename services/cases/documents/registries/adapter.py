@@ -56,6 +56,8 @@ class Question:
     kind: Kind
     keys: Mapping[str, str] = field(repr=False)
     purpose: str
+    national_code: str | None = None
+    """The type's code in a library of certificates, if the city has entered it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,6 +138,8 @@ class HttpRegistry:
 
     async def _request(self, question: Question) -> tuple[int, bytes, Mapping[str, str]]:
         payload = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
+        if question.national_code:
+            payload["national_code"] = question.national_code
         for is_last in (False, True):
             headers = {"Authorization": f"Bearer {await self._access_token()}", "Idempotency-Key": question.id}
             response = await self._post("/v1/evidence", headers=headers, json=payload)

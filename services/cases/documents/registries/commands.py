@@ -60,7 +60,7 @@ def question_of(claimed: ClaimedQuestion, kind: Kind | None) -> Question:
     """Return the question. Raise `NoAnswer` if the catalogue no longer describes what was asked for."""
     if kind is None:
         raise NoAnswer("unknown-kind")
-    return Question(claimed.id, kind, claimed.keys, claimed.item)
+    return Question(claimed.id, kind, claimed.keys, claimed.item, claimed.national_code)
 
 
 def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now: datetime) -> list[str]:

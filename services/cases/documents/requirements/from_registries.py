@@ -10,15 +10,16 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.db.database import Session
+from onehall.contracts.questions import Document
 from services.cases.documents.evidence import store
 from services.cases.documents.evidence.domain import FETCHED
-from services.cases.documents.evidence.source_lookup import either_way
+from services.cases.documents.evidence.source_lookup import list_linked_types
 
 Documents = Iterable[Mapping[str, Any]]
 
 
 def of_case(session: Session, number: str, documents: Documents) -> set[str]:
-    if not (known := either_way(documents)):
+    if not (known := _list_fetchable(documents)):
         return set()
     return {each.document for each in store.list_states(session, number) if each.status in FETCHED} & known
 
@@ -26,7 +27,14 @@ def of_case(session: Session, number: str, documents: Documents) -> set[str]:
 def of_joint(session: Session, joint: str, documents: Documents) -> set[str]:
     """Return the documents that are fetched for at least one part of the joint case. The other parts get them from that
     part."""
-    if not (known := either_way(documents)):
+    if not (known := _list_fetchable(documents)):
         return set()
-    statuses = store.list_statuses_of_joint(session, joint)
-    return {document for (_, document), status in statuses.items() if status in FETCHED} & known
+    return store.list_fetched_of_joint(session, joint, known)
+
+
+def _list_fetchable(documents: Documents) -> set[str]:
+    return {
+        document.code
+        for document in map(Document.of, documents)
+        if document.source == "applicant" and (document.keys or list_linked_types(document))
+    }

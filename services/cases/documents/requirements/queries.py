@@ -19,6 +19,7 @@ from services.cases.documents.attachments import access, joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import store as declarations
+from services.cases.documents.evidence.linked_documents import list_linked
 from services.cases.documents.requirements import from_registries, joint
 from services.cases.documents.requirements.views import documents_view, resolve_for_case
 from services.cases.rules.case_number import is_case_number
@@ -31,10 +32,12 @@ def list_documents(
     target: dict[str, str],
     purpose: str | None = None,
     answers_of: Callable[[str], Mapping[str, Any]] = lambda _: {},
+    add_offers: Callable[[str, DocumentsView], DocumentsView] = lambda _, documents: documents,
 ) -> DocumentsView:
     """Return the documents of the actor's own draft, or of a case that they may see.
 
-    Reading a case's documents is logged as reading the case. `answers_of` reads a draft, which is in a higher layer.
+    Reading a case's documents is logged as reading the case. `answers_of` and `add_offers` read a draft, which is in a
+    higher layer.
     """
     if "number" in target:
         case = _require_case(tx, target["number"])
@@ -81,7 +84,10 @@ def list_documents(
     elif conditional_documents.has_conditions(item):
         item = conditional_documents.resolve(item, answers_of(upload_target.draft or ""))
     absent = absences.load_of_draft(tx, upload_target.draft or "", item)
-    return documents_view(item, files, waived=list_waived(item, upload_target.applicant), absent=absent)
+    documents = documents_view(item, files, waived=list_waived(item, upload_target.applicant), absent=absent)
+    if list_linked(tx.catalogue, described):
+        return add_offers(upload_target.draft or "", documents)
+    return documents
 
 
 def _require_case(tx: Transaction, number: object) -> Case:

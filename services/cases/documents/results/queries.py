@@ -57,7 +57,13 @@ def certificates_of(tx: Transaction, holder: str, certificate_type: str, at: dat
     `certificate_type` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller
     that shows the content to anybody but the holder has to do that (`services.cases.core.access_log`).
     """
-    return store.list_held(tx.session, tx.ciphers.results, holder, certificate_type, at, filing_day(at), MAX_HELD)
+    return store.list_held(tx.session, tx.ciphers.results, holder, [certificate_type], at, filing_day(at), MAX_HELD)
+
+
+def list_certificates_by_type(tx: Transaction, holder: str, types: list[str]) -> list[tuple[Result, Content]]:
+    """Return what `certificates_of` returns now, for several types with one query."""
+    limit = MAX_HELD * len(types)
+    return store.list_held(tx.session, tx.ciphers.results, holder, types, tx.now, filing_day(tx.now), limit)
 
 
 def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:

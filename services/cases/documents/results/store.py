@@ -160,7 +160,7 @@ _BY_ID = text(f"SELECT {_COLUMNS}, content FROM results WHERE id = ANY (CAST(:id
 _HELD = text(
     f"""
     SELECT {_COLUMNS}, content FROM results
-    WHERE holder = :holder AND paper = :paper AND form = 'certificate' AND status = 'valid'
+    WHERE holder = :holder AND paper = ANY(:papers) AND form = 'certificate' AND status = 'valid'
         AND issued_at <= :at AND (valid_until IS NULL OR valid_until >= :day)
         AND (valid_from IS NULL OR valid_from <= :day)
     ORDER BY issued_at DESC, id LIMIT :most
@@ -357,9 +357,9 @@ def load_by_id(session: Session, cipher: DataCipher, ids: Sequence[str]) -> dict
 
 
 def list_held(
-    session: Session, cipher: DataCipher, holder: str, certificate_type: str, at: datetime, day: Any, limit: int
+    session: Session, cipher: DataCipher, holder: str, types: list[str], at: datetime, day: Any, limit: int
 ) -> list[tuple[Result, Content]]:
-    values = {"holder": holder, "paper": certificate_type, "at": at, "day": day, "most": limit}
+    values = {"holder": holder, "papers": types, "at": at, "day": day, "most": limit}
     return [_from_row(row, cipher) for row in session.execute(_HELD, values)]
 
 

@@ -27,7 +27,7 @@ from services.cases.documents.evidence.applicant_decisions import WITHDRAWN
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.invalidation_on_form_change import fits, is_outdated
-from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.documents.evidence.source_lookup import list_keyed_sources
 from services.cases.documents.evidence.source_requests_and_history import (
     ask_register,
     ask_source,
@@ -124,8 +124,9 @@ def available_lookups(tx: Transaction, item: ServiceItem) -> dict[str, RegistryL
 
 def list_statuses(tx: Transaction, draft_id: str) -> dict[str, str]:
     """Map the documents that registries were asked for to the status of each request."""
-    draft, _ = _lock(tx, draft_id)
-    return {document: evidence.status for document, (evidence, _) in evidence_of(tx, draft.id).items()}
+    draft, item = _lock(tx, draft_id)
+    lookups = sources_for(tx, item)
+    return {code: evidence.status for code, (evidence, _) in evidence_of(tx, draft.id).items() if code in lookups}
 
 
 def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[str, Any]) -> dict[str, Any]:
@@ -205,7 +206,9 @@ def move_to_cases(tx: Transaction, draft: str | None, applicant: str, item: str,
         if found is None:
             continue
         described = tx.item(found[0].item, found[0].item_version).description
-        source = sources_of(conditional_documents.resolve(described, found[1]), tx.catalogue).get(evidence.document)
+        source = list_keyed_sources(conditional_documents.resolve(described, found[1]), tx.catalogue).get(
+            evidence.document
+        )
         if source and fits(source, found[1], content):
             _move_to_case(tx, *found, described, source, evidence, content)
     return bool(existing)
@@ -220,8 +223,8 @@ def _move_to_case(
     evidence: Evidence,
     content: Content,
 ) -> None:
-    store.hand_over(tx.session, evidence.id, case.number)
     own = replace(evidence, number=case.number, draft=None)
+    store.hand_over(tx.session, own)
     if own.status == domain.ASKED and own.due_at and own.due_at <= tx.now and not own.is_asked_too_often:
         own = ask_source(tx, case, own, source, content.keys, tx.actor)
     elif own.status == domain.ASKED:
@@ -246,13 +249,19 @@ def _query_registry(tx: Transaction, lookup: RegistryLookup, evidence: Evidence,
     return requested
 
 
-def _withdraw(tx: Transaction, draft: Draft, lookup: RegistryLookup, evidence: Evidence) -> Evidence:
-    """End the consent. Delete the registry's response, and the values that it has filled in."""
+def end_consent(tx: Transaction, evidence: Evidence) -> Evidence:
+    """End the consent, and delete the registry's response."""
     withdrawn = domain.withdrawn(evidence)
     store.end_consent(tx.session, evidence.id, WITHDRAWN, tx.now)
     store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     store.save(tx.session, withdrawn)
     source_commands.withdraw(tx.session, evidence.id, tx.now)
+    return withdrawn
+
+
+def _withdraw(tx: Transaction, draft: Draft, lookup: RegistryLookup, evidence: Evidence) -> Evidence:
+    """End the consent, and delete the values that the registry has filled in."""
+    withdrawn = end_consent(tx, evidence)
     filled = [name for name in lookup.answers if draft.sources.get(name) == REGISTER]
     if filled:
         drafts.save_draft(tx, draft.id, None, dict.fromkeys(filled), None)
@@ -309,7 +318,7 @@ def sources_for(tx: Transaction, item: ServiceItem) -> dict[str, RegistryLookup]
     found: dict[str, RegistryLookup] = {}
     for described, fields, is_later in fetchable_documents.items_of_form(tx.catalogue, item.description):
         own = fields or {name: name for name in described["form"]["properties"]}
-        sources = [] if is_later else sources_of(described, tx.catalogue).values()
+        sources = [] if is_later else list_keyed_sources(described, tx.catalogue).values()
         for source in sources:
             if source.document not in found and own.keys() >= set(source.keys.values()):
                 found[source.document] = RegistryLookup(described, source, own)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache, partial
+
 from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
 from onehall.contracts import access
 from onehall.contracts.authorization import may_file
@@ -27,7 +29,7 @@ from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import queries as document_queries
 from services.cases.documents.requirements.views import documents_view
-from services.cases.filing.drafts import evidence, member_answers, store
+from services.cases.filing.drafts import evidence, member_answers, offers, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.existing_applications import list_existing
@@ -76,6 +78,9 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id, tx.actor.member)
+    waived = list_waived(description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources))
+    absent = absences.load_of_draft(tx, draft.id, description)
+    documents = documents_view(description, files, fetched=fetched_in(registry_documents), waived=waived, absent=absent)
     where = {
         "region_name": tx.places.name_of(item.region),
         **district_selection.choice_view(tx.catalogue, item.code, tx.places.name_of),
@@ -85,15 +90,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),
-        "documents": documents_view(
-            description,
-            files,
-            absent=absences.load_of_draft(tx, draft.id, description),
-            fetched=fetched_in(registry_documents),
-            waived=list_waived(
-                description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources)
-            ),
-        ),
+        "documents": offers.add_offers(tx, draft, documents),
         "faults": [
             *validation.errors_in(answers, item.validator),
             *licence_choices.list_faults(tx, item, draft.applicant, answers),
@@ -111,7 +108,14 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
 
 def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
     """Return the documents that the answers of a draft, a case or a joint case ask for."""
-    return document_queries.list_documents(tx, target, purpose, lambda draft: load_draft(tx, draft).form)
+    load = cache(partial(load_draft, tx))
+    return document_queries.list_documents(
+        tx,
+        target,
+        purpose,
+        lambda draft: load(draft).form,
+        lambda draft, documents: offers.add_offers(tx, load(draft), documents),
+    )
 
 
 def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:

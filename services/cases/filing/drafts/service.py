@@ -17,6 +17,7 @@ from services.cases.filing.drafts import (
     evidence,
     for_licence,
     licence_changes,
+    offers,
     prefill_invalidation,
     quick_filing,
     renewal,
@@ -70,6 +71,14 @@ class DraftEntrypoints(CasesBase):
         """
         with self.transaction(id_number) as tx:
             return evidence.consent(tx, id, document, answers or {})
+
+    @rpc
+    def choose_documents(
+        self, draft: str, choices: dict[str, str | None], account: dict[str, Any] | None = None
+    ) -> list[str]:
+        """Record how linked documents are provided (`drafts.offers`). Without `choices`, this only polls."""
+        with self.transaction(account=account) as tx:
+            return offers.choose(tx, draft, choices)
 
     decide_for_draft = rpc_in_transaction(evidence.decide)
 

@@ -26,6 +26,7 @@ from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.requirements import from_registries
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
+from services.cases.filing.drafts import offers
 from services.cases.filing.idempotency import require_repeat
 from services.cases.filing.joint.application_checks import JointFiling
 from services.cases.rules.case_number import filing_day
@@ -65,8 +66,10 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
         joint_declarations.declare(tx, joint, filing.declarations, filing.by)
         for case in begun.values():
             joint_declarations.copy_to_part(tx, case, filing.by)
+    chosen = offers.move_to_cases(tx, draft, item, filing.answers, begun)
     draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, begun)
     absent = absences.move_to_case(tx, draft, filing.applicant, description, number)
+    offers.share_with_parts(tx, number, chosen)
     # this comes after the files, because files of a deleted draft belong to nothing
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])

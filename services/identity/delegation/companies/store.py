@@ -13,6 +13,7 @@ from sqlalchemy import Row, Select, any_, delete, func, insert, select, text, up
 
 from chassis.db.database import Session
 from onehall.contracts.actors import COMPANY_PREFIX
+from onehall.contracts.identity_verification import Verification
 from onehall.contracts.responses.companies import MAX_COMPANIES, REPRESENTATIVE, CompanyFacts
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
@@ -80,18 +81,30 @@ def list_unannounced(session: Session, after: str, limit: int) -> list[str]:
 
 
 def get_facts(session: Session, company: str) -> CompanyFacts:
+    return get_verified_facts(session, company)[0]
+
+
+def get_verified_facts(session: Session, company: str) -> tuple[CompanyFacts, Verification | None]:
+    """Also return how and when the licence was last verified. That is done for each new representative."""
+    proof = (
+        select(func.json_build_object("method", _MEMBER.proof, "at", _MEMBER.offered_at))
+        .where(_MEMBER.company == company, _MEMBER.proof.is_not(None))
+        .order_by(_MEMBER.offered_at.desc(), _MEMBER.id)
+        .limit(1)
+    )
     person = accounts.alias("person")
     is_current = (_MEMBER.company == company, _MEMBER.role == REPRESENTATIVE, _MEMBER.ended_at.is_(None))
     representative = select(person.c.name).where(person.c.subject == _MEMBER.person, *is_current).scalar_subquery()
     found = select(companies, accounts.c.name, representative.label("representative")).join_from(companies, accounts)
-    row = session.execute(found.where(_COMPANY.subject == company)).one()
-    return CompanyFacts(
+    row = session.execute(found.add_columns(proof.label("verification")).where(_COMPANY.subject == company)).one()
+    facts = CompanyFacts(
         name=row.name,
         credit_code=row.credit_code,
         address=row.address,
         representative=row.representative,
         is_deregistered=row.is_deregistered,
     )
+    return facts, row.verification
 
 
 def find_by_code(session: Session, code: str) -> list[str]:

@@ -49,7 +49,7 @@ def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
     The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
     (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
     `language` is the one that the person chose last. For a company, these are the facts of the member who acts,
-    also at a counter. Only `postal_address` and `company` are its own.
+    also at a counter. Only `postal_address`, `company` and `company_verification` are its own.
 
     `verification` says who has confirmed the person's identity, or is None. `agent` has the name and the verification
     of the guardian, agent or company's member who acts.
@@ -100,7 +100,8 @@ def _describe_company(
 ) -> dict[str, Any]:
     # the name of the company's account must not pass for a person's
     personal = member or own | {"name": ""}
-    return personal | {"postal_address": own["postal_address"], "company": companies.get_facts(tx.session, company)}
+    facts, verification = companies.get_verified_facts(tx.session, company)
+    return personal | {"postal_address": own["postal_address"], "company": facts, "company_verification": verification}
 
 
 def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:

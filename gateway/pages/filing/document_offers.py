@@ -1,0 +1,120 @@
+"""Offers the documents of a draft that need no upload, in every channel.
+
+The buttons belong to the form of the page that shows them, so that nothing typed or ticked is lost.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+
+from chassis.domain.case_responses import BY_UPLOAD, DraftFile, OfferView
+from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
+from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
+from gateway.web.page import Page, text_in
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import Document
+
+OFFER: Final = "_offer"
+"""The name of the buttons. A value has `document:choice` pairs between blanks. An empty choice only polls."""
+POLL_DELAYS: Final = (0.2, 0.4, 0.8, 1.6)
+"""Seconds. If a register takes longer, the page says so and offers the upload."""
+_MAX_VALUE: Final = 5_000
+
+
+@dataclass(frozen=True, slots=True)
+class Spared:
+    """A document that needs no upload. `undo` is the value of the button that withdraws the consent."""
+
+    code: str
+    name: str
+    reason: str
+    facts: list[tuple[str, str]] = field(default_factory=list)
+    undo: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Offered:
+    """`status` is that of an attempt that has brought nothing so far, or empty."""
+
+    code: str
+    name: str
+    status: str
+    choices: list[ShownChoice]
+
+    @property
+    def best(self) -> ShownChoice | None:
+        return next((choice for choice in self.choices if choice.is_best and not self.status), None)
+
+
+@dataclass(slots=True)
+class DocumentOffers:
+    spared: list[Spared] = field(default_factory=list)
+    offered: dict[str, Offered] = field(default_factory=dict)
+    needs_identity: bool = False
+
+    @property
+    def together(self) -> dict[str, Offered]:
+        """What one consent covers, by the parts of its button's value."""
+        return {f"{offer.code}:{offer.best.id}": offer for offer in self.offered.values() if offer.best}
+
+
+async def choose_documents(page: Page, draft: str, posted: FormData) -> str:
+    """Do what the pressed button says, if it is one of these. Return the text of an error, or an empty one."""
+    pairs = [pair.partition(":") for pair in text_in(posted, OFFER)[:_MAX_VALUE].split()]
+    choices: dict[str, str | None] = {document: choice for document, _, choice in pairs if choice}
+    if not pairs:
+        return ""
+    try:
+        waiting = await page.call(cases.choose_documents, draft, choices, await account_of(page.rpc, page.actor))
+    except InvalidInput as error:
+        fault = error.faults[0]
+        rule = fault["rule"] if fault["pointer"] == "/consent" else "evidence.choice"
+        return page.translate(f"rule.{rule}", value=fault["value"])
+    for delay in POLL_DELAYS:
+        if not any(document in waiting for document, _, _ in pairs):
+            break
+        await asyncio.sleep(delay)
+        waiting = await page.call(cases.choose_documents, draft, {})
+    return ""
+
+
+def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | None = None) -> DocumentOffers:
+    """A document with one of the `errors` is not waived after all: only the filing reads the account."""
+    item = found["item"]
+    view = found["documents"]
+    offers = {offer["document"]: offer for offer in view.get("offers", ())}
+    with_files = {asked["code"] for asked in view["asked"] if asked["files"]}
+    waived = set(view.get("waived", ())).difference(with_files, errors or ())
+    shown = DocumentOffers()
+    for document in map(Document.of, item.get("documents", ())):
+        name = page.translate.pick(document.name)
+        offer = offers.get(document.code)
+        if document.code in waived:
+            reason = "offer.company" if document.is_own_licence and page.actor.is_company else "offer.identity"
+            shown.spared.append(Spared(document.code, name, page.translate(reason)))
+        elif offer and offer["is_settled"]:
+            shown.spared.append(_describe_settled(page, item, name, offer))
+        elif offer:
+            choices = describe_choices(offer["choices"], item, page.translate)
+            if (page.acting or page.signed_in).is_verified is False and not page.actor.is_company:
+                shown.needs_identity |= any(choice.way != "certificate" for choice in choices)
+                choices = [choice for choice in choices if choice.way == "certificate"]
+            status = (offer["evidence"] or {}).get("status", "")
+            if choices or status:
+                shown.offered[document.code] = Offered(document.code, name, status, choices)
+    return shown
+
+
+def _describe_settled(page: Page, item: Mapping[str, Any], name: str, offer: OfferView) -> Spared:
+    evidence = offer["evidence"] or {}
+    facts = contents_of(evidence, item, page.translate, masked=True)
+    if evidence["valid_until"]:
+        facts.append((page.translate("offer.valid-until"), page.translate.day(evidence["valid_until"])))
+    reason = page.translate(f"offer.settled-{evidence['status']}", source=source_of(evidence, page.translate))
+    return Spared(offer["document"], name, reason, facts, f"{offer['document']}:{BY_UPLOAD}")

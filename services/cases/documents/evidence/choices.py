@@ -1,0 +1,127 @@
+"""The ways in which a linked document can be provided today, the best first: a certificate that the applicant holds, a
+register, a request to a department that has opted in."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from chassis.domain.case_responses import ChoiceView, Way
+from onehall.contracts.actors import is_company
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
+from services.cases.catalogue.registry_kinds import is_single, list_holder_keys
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence import domain, views
+from services.cases.documents.evidence.domain import Content, Source
+from services.cases.documents.evidence.invalidation_on_form_change import fits
+from services.cases.documents.evidence.source_lookup import find_holder_fields
+from services.cases.documents.evidence_sources import agreement_commands, type_sources
+from services.cases.documents.evidence_sources.type_sources import Provider
+from services.cases.documents.results import holder
+from services.cases.documents.results import queries as results
+from services.cases.documents.results.domain import Result
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """`content` is what a `certificate` states."""
+
+    way: Way
+    paper: str
+    source_kind: str
+    source: str
+    certificate: Result | None = None
+    content: Content = field(default_factory=Content)
+
+    @property
+    def id(self) -> str:
+        if self.certificate:
+            return self.certificate.document_number
+        return f"{self.way}.{self.paper}"
+
+
+class ChoiceFinder:
+    """Finds the choices for some documents with one query, and one more if any of their types is issued here."""
+
+    def __init__(self, tx: Transaction, applicant: str, sources: Iterable[Source]) -> None:
+        self._tx = tx
+        self._key = find_holder_key(applicant)
+        types = {code for source in sources for code in source.types}
+        self._providers = load_providers(tx, types, [self._key])
+        self._held = _load_certificates(tx, applicant, types)
+
+    def find(self, source: Source, item: str, form: Mapping[str, Any]) -> list[Choice]:
+        # people also hold the certificates for which they have applied in the name of a parent or a child
+        held = [choice for choice in self._held if choice.paper in source.types and fits(source, form, choice.content)]
+        return held + list_provided(self._tx, self._providers, source, item)
+
+
+def find_holder_key(applicant: str) -> str:
+    return CREDIT_CODE if is_company(applicant) else ID_NUMBER
+
+
+def load_providers(tx: Transaction, types: Iterable[str], keys: Collection[str]) -> list[Provider]:
+    """Return who can find these types by nothing but one of the holder's `keys`."""
+    searchable = [code for code in types if not list_holder_keys(code).isdisjoint(keys)]
+    if not searchable:
+        return []
+    providers = type_sources.list_providers(tx.session, searchable, tx.now)
+    return [provider for provider in providers if is_single(provider.type) or not provider.is_register]
+
+
+def list_provided(tx: Transaction, providers: Sequence[Provider], source: Source, item: str) -> list[Choice]:
+    choices: dict[str, Choice] = {}
+    for provider in providers:
+        if provider.type not in source.types:
+            continue
+        kind = domain.DEPARTMENT
+        if not provider.is_department:
+            kind = domain.ORGANISATION
+            if not agreement_commands.allowed_for(tx.session, provider.owner, provider.type, item, tx.now):
+                continue
+        choice = Choice("register" if provider.is_register else "request", provider.type, kind, provider.owner)
+        choices.setdefault(choice.id, choice)
+    return list(choices.values())
+
+
+def find_best(choices: Sequence[Choice]) -> Choice | None:
+    """Only the holder knows which of several certificates an application is about."""
+    if not choices or sum(choice.way == "certificate" for choice in choices) > 1:
+        return None
+    return choices[0]
+
+
+def describe_choices(tx: Transaction, choices: Sequence[Choice]) -> list[ChoiceView]:
+    best = find_best(choices)
+    return [
+        {
+            "id": choice.id,
+            "way": choice.way,
+            "is_best": choice is best,
+            "paper": choice.paper,
+            "paper_name": views.document_kind_name(choice.paper, tx.catalogue),
+            "source": choice.source,
+            "source_name": views.find_type_issuer(choice.paper, tx.catalogue) if choice.way == "register" else None,
+            "fields": dict(choice.content.fields),
+            "labels": views.list_labels(choice.paper, tx.catalogue, choice.content.fields),
+        }
+        for choice in choices
+    ]
+
+
+def _load_certificates(tx: Transaction, applicant: str, types: Collection[str]) -> list[Choice]:
+    issued = [code for code in types if tx.catalogue.issuer_of(code)]
+    if not issued:
+        return []
+    choices = []
+    for result, stated in results.list_certificates_by_type(tx, applicant, issued):
+        if stated.is_lost or holder.has_beneficiary(result.company):
+            continue
+        keys = {}
+        if not is_company(applicant):
+            fields = find_holder_fields(tx.item(result.item, result.item_version).description)
+            keys = {key: str(stated.fields[name]) for key, name in fields.items() if name in stated.fields}
+        content = Content(keys, {domain.RESULT_NUMBER: result.document_number, **stated.fields})
+        choices.append(Choice("certificate", result.paper, domain.DEPARTMENT, result.department, result, content))
+    return choices

@@ -1,0 +1,70 @@
+"""The linked documents of one form, which may be that of a joint item, and which of them need no upload today."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from chassis.domain.case_responses import Way
+from onehall.contracts.questions import conditional_documents
+from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.joint_parts import joint_code
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.choices import list_provided, load_providers
+from services.cases.documents.evidence.domain import Source
+from services.cases.documents.evidence.source_lookup import list_linked_sources
+
+_KEYS_BY_AUDIENCE: Final = {"individual": [ID_NUMBER], "organisation": [CREDIT_CODE]}
+
+
+@dataclass(frozen=True, slots=True)
+class LinkedDocument:
+    """`item` needs the document, and `form` has the answers under that item's names."""
+
+    item: ServiceItem
+    source: Source
+    form: Mapping[str, Any]
+
+
+def list_linked(
+    catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, Any] | None = None
+) -> dict[str, LinkedDocument]:
+    """Return the documents by their codes in the form. Without `answers`, those of all situations count.
+
+    A document of several parts is fetched for the first. A part that begins later has no case to fetch it for.
+    """
+    if not item.is_joint:
+        return {linked.source.document: linked for linked in _list_of_item(catalogue, item, answers)}
+    found: dict[str, LinkedDocument] = {}
+    for part in item.parts:
+        if part.needs or part.item not in catalogue or (answers is not None and not part.is_asked(answers)):
+            continue
+        own = catalogue.get(part.item)
+        form = None if answers is None else part.form_of(answers, own.description.get("form", {"properties": {}}))
+        for linked in _list_of_item(catalogue, own, form):
+            found.setdefault(joint_code(part.documents, linked.source.document), linked)
+    return found
+
+
+def list_spared(tx: Transaction, item: ServiceItem) -> dict[str, Way]:
+    """Map documents to the way in which they can be provided today. `certificate` helps only those who hold one."""
+    documents = list_linked(tx.catalogue, item) if item.is_online else {}
+    types = {code for linked in documents.values() for code in linked.source.types}
+    keys = _KEYS_BY_AUDIENCE.get(item.description.get("audience", ""), [ID_NUMBER, CREDIT_CODE])
+    providers = load_providers(tx, types, keys)
+    spared: dict[str, Way] = {}
+    for code, linked in documents.items():
+        if provided := list_provided(tx, providers, linked.source, linked.item.code):
+            spared[code] = provided[0].way
+        elif linked.source.is_issued_here:
+            spared[code] = "certificate"
+    return spared
+
+
+def _list_of_item(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] | None) -> list[LinkedDocument]:
+    sources = list_linked_sources(item.description, catalogue)
+    if sources and form is not None:
+        sources = list_linked_sources(conditional_documents.resolve(item.description, form), catalogue)
+    return [LinkedDocument(item, source, form or {}) for source in sources]

@@ -1,0 +1,292 @@
+"""Linked documents of imported guides come from certificates and registers, and only the applicant's own."""
+
+import asyncio
+import json
+import re
+import uuid
+from datetime import date
+from functools import partial
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.job_scheduler import Due
+from chassis.util import clock
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.local.fakes.evidence_registries import LIBRARY_SECRET
+from onehall.local.fakes.population_registry import Register
+from services.cases.catalogue import cache
+from services.cases.catalogue.registry_kinds import kind_of
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
+from services.cases.documents.evidence.commands import pass_limit
+from services.cases.documents.registries.answer_delivery import deliver
+from services.cases.documents.registries.worker import RegistryWorker
+from services.cases.item_editing.linking import commands as linking
+from tests.support.cases.city import Replica
+from tests.support.cases.registries import CATALOGUE, serving
+from tests.support.cases.transactions import transaction
+from tests.support.factories.encryption_keys import CIPHERS
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.gateway.item_editing import PageForm, staff_client
+from tests.support.servers.command_line import call_command
+
+OFFICER = Actor("olive", "web", roles=("officer",), department="agriculture")
+LICENCE = {
+    "code": "cn-mining-licence",
+    "name": "采矿许可证",
+    "form": "certificate",
+    "electronic": True,
+    "effect": "issues",
+}
+
+
+def guide(code, *materials, **more):
+    source = {"code": code, "name": f"{code}登记", "department": "agriculture", "region": "511602", "audience": "any"}
+    documents = {f"m-{number}": material for number, material in enumerate(materials)}
+    return source | {"generated": True, "promised_days": 3, "statutory_days": 9, "documents": documents} | more
+
+
+GUIDES = [
+    guide("aid", "户口簿", "社会保障卡"),
+    guide("card", "社保卡"),
+    guide("others", "配偶户口簿", "申请人身份证", "申请人学历证书"),
+    guide("mine", result=LICENCE),
+    guide("blasting", "采矿许可证"),
+]
+BUNDLE = {"code": "both", "name": "联办", "summary": "联办", "department": "agriculture", "region": "511602"}
+
+
+class City:
+    def __init__(self, database, register, url):
+        self.database = database
+        self.replica = Replica(database, base_url="http://localhost:8000")
+        self.library = register.others["/library"]
+        self.url = f"{url}/library"
+
+    def apply(self, plan):
+        with self.database.transaction() as session:
+            publishing.apply(session, plan, clock.now())
+
+    def sql(self, statement, **values):
+        with self.database.transaction() as session:
+            return session.execute(text(statement), values)
+
+    def run(self, *arguments):
+        environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
+        return call_command(environment, "registry", *arguments)[0]
+
+    def ask_library(self):
+        def hand_on(session, question, answer):
+            return deliver(transaction(session), question, answer)
+
+        async def work():
+            secrets = {"library": LIBRARY_SECRET}
+            worker = RegistryWorker(self.database, CIPHERS.questions, secrets, hand_on, partial(kind_of, CATALOGUE))
+            await worker.send_due()
+            await worker.close()
+
+        asyncio.run(work())
+
+    def requests(self, number):
+        listed = self.replica.call("list_evidence_requests", None, 50, actor=OFFICER)["items"]
+        return [request for request in listed if request["number"] == number]
+
+
+class Applicant:
+    """The fake library knows those who were born in 1891, and fails for 1892."""
+
+    def __init__(self, city, item, born=1891):
+        self.subject = str(uuid.uuid4())
+        self.call = partial(city.replica.call, actor=Actor(self.subject, "web", scopes=("cases",), acr=2))
+        self.form = {"full_name": "陈大山", "id_number": new_id_number(date(born, 1, 1)), "telephone": "13800000000"}
+        self.account = dict.fromkeys(("phone", "email", "postal_address", "language")) | {
+            "name": "陈大山",
+            "is_name_confirmed": True,
+            "documents": [["id_number", self.form["id_number"]]],
+            "verification": {"method": "registry", "at": clock.now().isoformat()},
+        }
+        self.draft = str(uuid.uuid4())
+        self.form = self.call("get_item", item)["example"] | self.form
+        self.call("save_draft", self.draft, item, self.form, 0)
+
+    def choose(self, choices):
+        return self.call("choose_documents", self.draft, choices, self.account)
+
+    def documents(self):
+        return self.call("list_documents", {"draft": self.draft})
+
+    def file(self, method="submit_draft", **options):
+        return self.call(method, self.draft, account=self.account, **options)["number"]
+
+    def upload(self, document):
+        file = self.call("begin_attachment", {"draft": self.draft}, document, "scan.jpg", 3)
+        checked = {"media_type": "image/jpeg", "sha256": "0" * 64}
+        self.call("receive_part", file["id"], 0, "000000000000-0123456789abcdef", 3, True, checked)
+
+    def statuses(self, number):
+        return [evidence["status"] for evidence in self.call("list_evidence", number)["items"]]
+
+
+@pytest.fixture(scope="module")
+def imported(cases_database):
+    register = Register()
+    with serving(register) as url:
+        city = City(cases_database, register, url)
+        city.apply(publishing.plan_import(cases_database, GUIDES))
+        city.apply(publishing.plan_opening(cases_database, [source["code"] for source in GUIDES], online=True))
+        linking.confirm_all_sure(cases_database, "olga")
+        yield city
+
+
+@pytest.fixture
+def city(imported):
+    imported.sql("DELETE FROM registry_questions; DELETE FROM document_type_sources")
+    kinds = [f"--kind={kind}" for kind in ("household-register", "social-security-card", "resident-identity-card")]
+    assert imported.run("add", "library", "--library", "--owner=agriculture", f"--url={imported.url}", *kinds) == 0
+    return imported
+
+
+def test_one_consent_fetches_all_by_type_code_and_verified_number(city, monkeypatch):
+    sent = []
+    answer = city.library.answer
+    monkeypatch.setattr(city.library, "answer", lambda body, key: sent.append(json.loads(body)) or answer(body, key))
+    assert city.run("type", "social-security-card", "--national-code=12") != 0
+    assert city.run("type", "social-security-card", f"--national-code={'0' * 21}") == 0
+    ann = Applicant(city, "aid")
+    assert ann.call("get_item", "aid")["spared"] == {"m-0": "register", "m-1": "register"}
+    for _ in range(2):
+        assert ann.choose({"m-0": None, "m-1": None}) == ann.documents()["missing"] == ["m-0", "m-1"]
+    city.ask_library()
+    assert [request["keys"] for request in sent] == [{"id_number": ann.form["id_number"]}] * 2
+    assert {request.get("national_code") for request in sent} == {None, "0" * 21}
+    assert ann.documents()["missing"] == []
+    assert ann.statuses(ann.file()) == ["used", "used"]
+
+
+@pytest.mark.parametrize("born", [1892, 1893], ids=["down", "nothing"])
+def test_without_a_response_the_upload_works_and_nobody_gets_a_request(city, born):
+    ann = Applicant(city, "card", born)
+    ann.choose({"m-0": None})
+    city.ask_library()
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        ann.file()
+    ann.upload("m-0")
+    assert city.requests(ann.file()) == []
+    assert city.sql("SELECT count(*) FROM registry_questions WHERE outcome IS NULL").scalar() == 0
+
+
+def test_consent_with_the_filing_asks_only_the_register(city):
+    ann = Applicant(city, "card", 1892)
+    number = ann.file(consents=["m-0"])
+    (evidence,) = ann.call("list_evidence", number)["items"]
+    with pytest.raises(NotFound):
+        city.replica.call("get_evidence_request", evidence["id"], actor=OFFICER)
+    with city.database.transaction() as session:
+        pass_limit(transaction(session), Due(evidence["id"], clock.now(), {}))
+    assert ann.call("list_documents", {"number": number})["missing"] == ["m-0"]
+    assert city.requests(number) == []
+    assert city.sql("SELECT sequence FROM evidence WHERE number = :number", number=number).scalar() == 0
+
+
+def test_staff_are_asked_only_if_their_department_has_opted_in(city):
+    city.run("end", "library")
+    ann = Applicant(city, "card")
+    assert "offers" not in ann.documents()
+    assert ann.call("get_item", "card")["spared"] == {}
+    with pytest.raises(InvalidInput, match=r"evidence\.choice"):
+        ann.choose({"m-0": None})
+    assert city.run("type", "social-security-card", "--answered-by=agriculture") == 0
+    assert ann.choose({"m-0": None}) == []
+    assert len(city.requests(ann.file())) == 1
+
+
+def test_nothing_is_fetched_for_another_holder_or_by_a_typed_number(city):
+    assert "offers" not in Applicant(city, "others").documents()
+    unverified = Applicant(city, "card")
+    unverified.account["documents"] = []
+    ann = Applicant(city, "card")
+    ann.choose({"m-0": None})
+    city.ask_library()
+    ann.call("save_draft", ann.draft, "card", {"id_number": unverified.form["id_number"]}, None)
+    for applicant in (ann, unverified):
+        with pytest.raises(InvalidInput, match=r"evidence\.own"):
+            applicant.choose({"m-0": None})
+        with pytest.raises(InvalidInput, match="/documents/m-0"):
+            applicant.file(consents=["m-0"])
+
+
+def test_a_withdrawal_or_an_upload_drops_what_was_fetched(city):
+    ann = Applicant(city, "aid")
+    ann.choose({"m-0": None, "m-1": None})
+    city.ask_library()
+    ann.choose({"m-0": "upload"})
+    assert ann.documents()["missing"] == ["m-0"]
+    ann.upload("m-0")
+    ann.upload("m-1")
+    assert ann.statuses(ann.file()) == ["wanted", "wanted"]
+
+
+def test_the_holder_of_several_certificates_chooses_a_valid_one(city):
+    ann = Applicant(city, "blasting")
+    held = []
+    for name in ("陈大山", "陈大山", "陈老汉"):
+        number = ann.call("submit_case", "mine", ann.form | {"full_name": name}, account=ann.account)["number"]
+        for action in ("accept", "approve"):
+            city.replica.call("act_on_case", number, action, actor=OFFICER)
+        held.append(f"{number}-1")
+    assert [choice["id"] for choice in ann.documents()["offers"][0]["choices"]] == [held[1], held[0]]
+    pages = staff_client(city.replica, None, (), ann.subject)
+    assert re.findall('value="m-0:([^"]+)"', pages.get(f"/drafts/{ann.draft}/check").text) == [held[1], held[0]]
+    for applicant, choice in ((ann, None), (Applicant(city, "blasting"), held[0])):
+        with pytest.raises(InvalidInput, match=r"evidence\.choice"):
+            applicant.choose({"m-0": choice})
+    ann.choose({"m-0": held[1]})
+    revoke = "UPDATE results SET status = 'revoked', ended_at = now(), end_reason = 'at-request' WHERE number = :number"
+    city.sql(revoke, number=held[1].removesuffix("-1"))
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        ann.file()
+    ann.choose({"m-0": None})
+    number = ann.file()
+    (evidence,) = city.replica.call("list_evidence", number, actor=OFFICER)["items"]
+    assert (evidence["origin"], evidence["fields"]["result_number"]) == ("certificate", held[0])
+
+    page = staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
+    assert held[0] in page
+    assert 'value="m-0"' in page
+    details = {"missing": [{"document": "m-0"}]}
+    city.replica.call("act_on_case", number, "request_correction", "不是这个矿的证", details=details, actor=OFFICER)
+    assert ann.call("list_documents", {"number": number})["missing"] == ["m-0"]
+    assert held[0] in PageForm(pages.get(f"/cases/{number}").text, "evidence-form-m-0").buttons["_choice"]
+    assert ann.call("consent_to_evidence", number, "m-0", None, held[0])["status"] == "used"
+
+
+def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
+    path = tmp_path / "both.yaml"
+    path.write_text(json.dumps(BUNDLE | {"parts": [{"item": "card"}, {"item": "aid"}]}))
+    with city.database.transaction() as session:
+        report = check_files([path], [item.description for item in cache.load(session).all()])
+    city.apply(publishing.plan_files(city.database, report.files))
+    city.replica.call("refresh_catalogue")
+    ann = Applicant(city, "both")
+    ann.choose(dict.fromkeys(ann.documents()["missing"]))
+    city.ask_library()
+    parts = ann.call("get_joint_case", ann.file("submit_joint_draft"))["parts"]
+    assert [ann.statuses(part["number"]) for part in parts] == [["used"], ["used", "used"]]
+
+
+def test_an_earlier_file_fits_by_type_and_holder_without_a_confirmed_link(city):
+    guides = [
+        guide("before", "广东省居民户口簿", "护照或驾驶证"),
+        guide("after", "户口本", "配偶的户口本", "护照", "驾驶证或护照或居住证"),
+    ]
+    city.apply(publishing.plan_import(city.database, guides))
+    city.apply(publishing.plan_opening(city.database, ["before", "after"], online=True))
+    city.replica.call("refresh_catalogue")
+    ann = Applicant(city, "before")
+    ann.upload("m-0")
+    ann.upload("m-1")
+    ann.file()
+    draft = ann.call("save_draft", str(uuid.uuid4()), "after", {}, 0)["id"]
+    assert ann.call("list_earlier_files", {"draft": draft}).keys() == {"m-0", "m-3"}
