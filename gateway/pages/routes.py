@@ -110,6 +110,7 @@ from gateway.pages.filing import (
     quick_filing,
     registry_prefill,
     review,
+    row_import,
     task_list,
 )
 from gateway.pages.gallery import components
@@ -137,7 +138,7 @@ ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages, each with the path prefix of its routes."""
 
 OF_CASES = (detail, case_actions, corrections, move_or_delete_file, step_page, applicant_questions)
-FILING = (begin, quick_filing, task_list, autosave, questions, documents, review)
+FILING = (begin, quick_filing, task_list, autosave, questions, row_import, documents, review)
 
 
 def _add(router: APIRouter, path: str = "") -> None:

@@ -37,6 +37,7 @@ WITH_PICTURES = re.compile(
     r"|(/app|/kiosk|/hall|/hall/visit)?("
     r"/cases/[^/]+/(answer|correct|declarations|steps/[^/]+)|/drafts/[^/]+(/check|/form|/submit)?|/items/[^/]+/apply"
     r"|/(cases|drafts)/[^/]+(/check|/correct)?/((documents|earlier)/[^/]+|(re)?move-document)"
+    r"|/drafts/[^/]+/rows/[^/]+"
     r")"
 )
 """Matches the pages whose form may contain files. Without scripts, each of its buttons sends them along. The limit

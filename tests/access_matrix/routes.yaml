@@ -293,6 +293,8 @@ routes:
   POST /drafts/{draft}/qr: {names: draft}
   GET /drafts/{draft}/questions/{group}: {names: draft}
   POST /drafts/{draft}/questions/{group}: {names: draft, sends: {item: residence-permit}, tells: begun-by-its-page}
+  GET /drafts/{draft}/rows/{group}: {names: draft, spared: its form has no rows}
+  POST /drafts/{draft}/rows/{group}: {names: draft, spared: its form has no rows}
   GET /drafts/{draft}/documents: {names: draft}
   POST /drafts/{draft}/documents: {names: draft}
   POST /drafts/{draft}/documents/{document}: {names: draft, sends: {file: scan.txt}}

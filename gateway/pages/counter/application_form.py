@@ -40,7 +40,7 @@ from gateway.pages.documents.evidence import offers
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.costs import costs_in
 from gateway.pages.filing.document_offers import OFFER, choose_documents, describe_offers
-from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, open_draft, url_after_row_button
+from gateway.pages.filing.draft_context import ALL, IMPORTED, DraftContext, draft_url, open_draft, url_after_row_button
 from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import Field
@@ -115,7 +115,7 @@ async def show_form(page: ThisPage, draft: str) -> Response:
     if "parts" in opened.item or opened.draft["newer"]:
         # a form for several departments has pages of its own, and so has one that is outdated
         return RedirectResponse(f"{opened.address}/questions/{ALL}" if "parts" in opened.item else opened.address, 303)
-    return _page(page, opened, opened.form.without_gaps(), Ticks())
+    return _page(page, opened, opened.form.without_gaps(keeps_cells=IMPORTED in page.request.query_params), Ticks())
 
 
 @router.post("/drafts/{draft:code}/form")
@@ -382,7 +382,7 @@ def _page(
         status=status,
         headers=WITH_CAMERA,
         item=item,
-        form=_brief(with_lists(form.for_browser(None), item)),
+        form=_brief(with_lists(form.for_browser(None), item, may_import=True)),
         draft=opened.draft,
         url=opened.address,
         documents=documents,

@@ -211,20 +211,20 @@ async def _save_files(page: Page, target_of: Callable[[FormData], dict[str, str]
     form = FileForm(page.request)
     results = []
     while await form.next_file():
-        _require_same_opener(page, form)
+        require_same_opener(page, form)
         if form.file_name:
             results.append(
                 await _save_upload(
                     page, form, target_of(form.fields), form.name.partition(FILE_FIELD_PREFIX)[2] or document
                 )
             )
-    _require_same_opener(page, form)
+    require_same_opener(page, form)
     await form_recovery.discard(page.request, form.fields, page.signed_in.actor)
     page.upload_results = results
     return form.fields
 
 
-def _require_same_opener(page: Page, form: FileForm) -> None:
+def require_same_opener(page: Page, form: FileForm) -> None:
     """Raise an error unless this visitor has opened the form, as for every form. The visitor must also act for the same
     person as then."""
     page.require_same_opener(form.fields)

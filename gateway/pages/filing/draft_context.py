@@ -14,7 +14,7 @@ from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.forms.fields import Field, shown_value
-from gateway.pages.forms.repeating_groups import REMOVE, group_of, is_row, page_of_row, with_changes
+from gateway.pages.forms.repeating_groups import IMPORT, REMOVE, group_of, is_row, page_of_row, with_changes
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import get_prefilled_draft, source_of
 from gateway.web.edit_conflicts import checksums_of
@@ -41,6 +41,9 @@ next."""
 ALL: Final = "all"
 """Used in a URL in place of a group's number, for the page with all questions of the form. Clerks open this page to
 type what a citizen says."""
+
+IMPORTED: Final = "imported"
+"""The query parameter of a list after an import. Nobody was asked for its empty cells, so it shows their errors."""
 
 ORIGIN: Final = "from"
 """The query parameter of a row's page that says to which page of the draft it leads back."""
@@ -252,6 +255,8 @@ def draft_url(page: Page, draft: str) -> str:
 
 def url_after_row_button(draft_path: str, origin: str, row: str, posted: FormData) -> str:
     """Return where the button of a row leads. `origin` is the path of the list's page below that of the draft."""
+    if IMPORT in posted:
+        return f"{draft_path}/rows/{group_of(row)}{origin_query(origin)}"
     if REMOVE in posted:
         return f"{draft_path}/{origin}#{group_of(row)}"
     return f"{draft_path}/questions/{row}{origin_query(origin)}"

@@ -14,6 +14,7 @@ from chassis.domain.case_responses import DraftFile, SavedDraft
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
+    IMPORTED,
     ORIGIN,
     DraftContext,
     draft_url,
@@ -22,18 +23,28 @@ from gateway.pages.filing.draft_context import (
     url_after_row_button,
 )
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
-from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_changes, with_lists
+from gateway.pages.forms.repeating_groups import (
+    changes_in,
+    group_of,
+    new_row_key,
+    pressed_row,
+    with_changes,
+    with_lists,
+)
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.edit_conflicts import show_unsaved
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound, TooManyDrafts
-from onehall.contracts.questions import conditional_documents
+from onehall.contracts.questions import Form, conditional_documents
 
 router = APIRouter(prefix="/drafts")
 
 BACK: Final = "back"
 """The name of the button that saves the answers and leads to the previous page."""
+
+_NEXT_ROW: Final = "_next_row"
+"""The button "Save and add another". Unlike that of a list, it adds its row only once this one is valid."""
 
 AUTOCOMPLETE: Final = {
     "name": "name",
@@ -53,7 +64,7 @@ async def show_questions(page: ThisPage, draft: str, group: str) -> Response:
     if not form.sections:
         return RedirectResponse(opened.list_of(group) if "-" in group else opened.address, 303)
     # do not complain about missing answers before the person was asked for them
-    return _page(opened, group, form.without_gaps())
+    return _page(opened, group, form.without_gaps(keeps_cells=IMPORTED in page.request.query_params))
 
 
 def show_first(
@@ -140,7 +151,7 @@ async def _save(page: Page, draft: str, group: str, posted: FormData, base: int)
         return _page(opened, group, opened.page_of(group, whole).with_conflicts(saved["conflicts"]), status=409)
     if BACK in posted:
         return RedirectResponse(_before(opened, group), 303)
-    return _go_on(opened, group, posted)
+    return await _go_on(opened, group, posted)
 
 
 async def _leave_row(opened: DraftContext, row: str, changes: dict[str, Any], posted: FormData) -> Response | None:
@@ -160,7 +171,7 @@ def _before(opened: DraftContext, group: str) -> str:
     return opened.list_of(group) if "-" in group else opened.before(f"{opened.address}/questions/{group}")
 
 
-def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
+async def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
     """Redirect to the next page. If answers on this page are missing, wrong or implausible, show it again and say which
     ones."""
     form = opened.page_of(group, opened.form).with_unseen_warnings(posted)
@@ -169,7 +180,19 @@ def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
     # a share may be within its limits only with further rows, so it is the list that refuses it
     if any(not (each.row_title and each.formula) or form.has_rows for each in form.wrong_fields):
         return _page(opened, group, opened.without_early_days(form), status=422)
+    if (row := pressed_row(posted, opened.item, _NEXT_ROW)) and _has_room(opened, row):
+        page = opened.page
+        await save_draft(page, opened.draft["id"], opened.item["code"], {row: True}, posted, opened.draft["revision"])
+        origin = page.request.query_params.get(ORIGIN, "")
+        return RedirectResponse(url_after_row_button(opened.address, origin, row, posted), 303)
     return RedirectResponse(opened.list_of(group) if "-" in group else opened.after(group).address, 303)
+
+
+def _has_room(opened: DraftContext, row: str) -> bool:
+    form = Form.of(opened.item)
+    group = group_of(row)
+    others = [other for other in form.rows(group, opened.draft["form"]) if other.key != row]
+    return len(others) < form.questions[group].max_rows
 
 
 def _page(
@@ -184,13 +207,15 @@ def _page(
 ) -> Response:
     page, item, draft = opened.page, opened.item, opened.draft
     url = f"{opened.address}/questions/{group}{origin_query(page.request.query_params.get(ORIGIN))}"
+    next_row = new_row_key(group_of(group))
     is_alone = len(form.sections) == 1 and group != ALL
     return page.render(
         "filing/questions.html",
         status=status,
         item=item,
-        form=with_lists(form.for_browser(autocomplete_for(page)), item),
+        form=with_lists(form.for_browser(autocomplete_for(page)), item, may_import=True),
         is_row="-" in group,
+        next_row=next_row if "-" in group and _has_room(opened, next_row) else "",
         title=form.sections[0].title if is_alone else page.translate("filing.questions"),
         draft=draft,
         url=opened.address,

@@ -292,7 +292,7 @@ async def _page(
         marks=opened.marks,
         url=opened.address,
         answers=answers,
-        form=with_lists(form, item).without_unasked().for_browser(autocomplete_for(page)),
+        form=with_lists(form, item, may_import=True).without_unasked().for_browser(autocomplete_for(page)),
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
         documents=documents,

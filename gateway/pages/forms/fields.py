@@ -185,6 +185,7 @@ class RowList:
     max_rows: int
     new_key: str
     repeats_heading: bool
+    may_import: bool
 
     @property
     def doubt_marks(self) -> str:

@@ -20,6 +20,7 @@ from onehall.contracts.questions import ROW_ID, Form, flatten, unflatten
 
 ADD: Final = "_add_row"
 OPEN: Final = "_open_row"
+IMPORT: Final = "_import_rows"
 REMOVE: Final = "_remove_row"
 """The names of a list's buttons. The value of each is the key of a row."""
 
@@ -38,9 +39,14 @@ def is_row(form: Form, key: str) -> bool:
     return group in form.questions and form.questions[group].kind == "rows" and bool(ROW_ID.fullmatch(row_id))
 
 
+def new_row_key(group: str) -> str:
+    """The page has the new row's id, so that pressing its button twice adds one row."""
+    return f"{group}-{secrets.token_hex(4)}"
+
+
 def pressed_row(posted: FormData, item: Mapping[str, Any], *names: str) -> str:
     """Return the key of the row whose button was pressed, or that one of the fields `names` has, or an empty string."""
-    key = next((str(posted[name]) for name in names or (REMOVE, ADD, OPEN) if name in posted), "")
+    key = next((str(posted[name]) for name in names or (REMOVE, ADD, OPEN, IMPORT) if name in posted), "")
     return key if key and is_row(Form.of(item), key) else ""
 
 
@@ -53,7 +59,7 @@ def changes_in(posted: FormData, item: Mapping[str, Any], keys: Iterable[Any] | 
         question = form.question(key) if key in form.questions or is_row(form, row_of(key)) else None
         if question and question.kind != "rows" and not question.computed:
             changes[key] = value_of(question.schema, answers.getlist(key))
-    if (row := pressed_row(posted, item)) and OPEN not in posted:
+    if (row := pressed_row(posted, item)) and OPEN not in posted and IMPORT not in posted:
         changes[row] = None if REMOVE in posted else True
     return changes
 
@@ -71,7 +77,9 @@ def with_changes(item: Mapping[str, Any], answers: Mapping[str, Any], changes: M
     return unflatten(item, {key: value for key, value in flat.items() if value is not None})
 
 
-def with_lists(form: FilledForm, item: Mapping[str, Any], *, masked: bool = False) -> FilledForm:
+def with_lists(
+    form: FilledForm, item: Mapping[str, Any], *, masked: bool = False, may_import: bool = False
+) -> FilledForm:
     """Return the form as templates draw it: each group has its list, which shows the cells instead of their fields."""
     fields = {field.name: field for section in form.sections for field in section.fields}
     if not any(field.control == "rows" for field in fields.values()):
@@ -89,12 +97,10 @@ def with_lists(form: FilledForm, item: Mapping[str, Any], *, masked: bool = Fals
                 if (cell := fields.get(f"{row.key}-{name}")) and cell.is_asked
             ]
             rows.append(ListedRow(row.key, pick(row.title), cells))
-        # idempotency: the page has the new row's id, so that pressing the button twice adds one row
-        new_key = f"{field.name}-{secrets.token_hex(4)}"
         # the browser's back button leaves an empty row behind
-        new_key = next((row.key for row in rows if row.is_empty), new_key)
+        new_key = next((row.key for row in rows if row.is_empty), new_row_key(field.name))
         title = pick(group.schema.get("x-row-title", group.title))
-        return replace(field, listed=RowList(title, rows, group.max_rows, new_key, heading == field.label))
+        return replace(field, listed=RowList(title, rows, group.max_rows, new_key, heading == field.label, may_import))
 
     return replace(
         form,

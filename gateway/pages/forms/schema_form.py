@@ -267,10 +267,14 @@ class FilledForm:
         days = {each["field"] for each in item.get("conditions", ()) if "months_ago" in each} & waiting
         return self._with_each(lambda field: replace(field, fault="") if field.name in days else field)
 
-    def without_gaps(self) -> FilledForm:
+    def without_gaps(self, *, keeps_cells: bool = False) -> FilledForm:
         """Return the form without the errors and warnings that say that an answer is missing."""
         return self._with_each(
-            lambda field: field if field.has_answer else replace(field, fault="", doubt="", doubt_mark="")
+            lambda field: (
+                field
+                if field.has_answer or (keeps_cells and field.row_title)
+                else replace(field, fault="", doubt="", doubt_mark="")
+            )
         )
 
     def for_browser(self, autocomplete: Mapping[str, str] | None) -> FilledForm:

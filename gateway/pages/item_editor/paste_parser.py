@@ -18,6 +18,8 @@ _HEADING: Final = re.compile(r"[一二三四五六七八九十]+、\s*(.+)|【(.
 _SUBHEADING: Final = re.compile(rf"[(（][一二三四五六七八九十]+[)）]\s*([^:：\s{_BOXES}]+)")
 _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:\w{2,}\t\t)+\w{2,}\t")
 """A row of a printed form, with an empty cell after each label."""
+_END_OF_TITLE: Final = re.compile(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])")
+_OPTIONAL: Final = "选填|可不填|非必填"
 _COUNTED: Final = (*"人个台间天份户套辆张次岁月", "个月")
 _UNIT: Final = re.compile(
     r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
@@ -74,15 +76,15 @@ def without_note(text: str, words: str) -> tuple[str, bool]:
 
 
 def question_in(line: str) -> dict[str, Any]:
-    line, is_optional = without_note(without_note(line, "必填|单选")[0], "选填|可不填|非必填")
-    line, is_several = without_note(line, "可?多选")
     line, is_table = without_note(line, "表格|可?多行")
-    title, *rest = re.split(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])", line, maxsplit=1)
+    if is_table:
+        return _table_in(line)
+    line, is_optional = without_note(without_note(line, "必填|单选")[0], _OPTIONAL)
+    line, is_several = without_note(line, "可?多选")
+    title, *rest = _END_OF_TITLE.split(line, maxsplit=1)
     entries = entries_in("".join(rest))
     question: dict[str, Any] = {"title": title.strip()}
-    if is_table:
-        question["rows"] = {new_code("q"): question_in(each) for each in entries}
-    elif entries == ["是", "否"]:
+    if entries == ["是", "否"]:
         question["kind"] = "yes-no"
     elif len(entries) == 1 and re.fullmatch(r"年[\s_]*月[\s_]*日?", entries[0]):
         question["kind"] = "date" if "日" in entries[0] else "month"
@@ -95,6 +97,16 @@ def question_in(line: str) -> dict[str, Any]:
     return question | ({"optional": True} if is_optional else {})
 
 
+def _table_in(line: str) -> dict[str, Any]:
+    """A note is about the table if it stands at the title or in a cell of its own, and else about its column."""
+    note_cell = rf"\t[(（]?(必填|{_OPTIONAL})[)）]?(?=\t|$)"
+    title, *rest = _END_OF_TITLE.split(re.sub(note_cell, "", line), maxsplit=1)
+    noted = "\t".join([title, *re.findall(note_cell, line)])
+    title, is_optional = without_note(without_note(noted, "必填")[0], _OPTIONAL)
+    columns = {new_code("q"): question_in(entry) for entry in entries_in("".join(rest))}
+    return {"title": title, "rows": columns} | ({"optional": True} if is_optional else {})
+
+
 def choice_code(label: str, taken: Collection[str] = ()) -> str:
     """The code follows from the label, so that a line which is cut and pasted between two saves gets it back."""
     code = "c" + hashlib.sha256(label.encode()).hexdigest()[:12]
@@ -103,8 +115,8 @@ def choice_code(label: str, taken: Collection[str] = ()) -> str:
 
 def entries_in(text: str) -> list[str]:
     # other commas are those of a sentence
-    if re.fullmatch(r"\w{1,4}(?:[，,] ?\w{1,4}){2,}", text.strip()):
-        return re.findall(r"\w+", text)
+    if re.fullmatch(r"\w{1,4}(?:[，,] ?\w{1,4}){2,}", without_note(text, f"必填|{_OPTIONAL}")[0]):
+        return re.split("[，,] ?", text.strip())
     has_cells = re.search(rf"[{_BOXES}\t]", text.strip())
     separator = rf"[{_BOXES}\t]" if has_cells else r"[、/；;](?![^(（)）]{0,100}[)）])"
     return [entry for each in re.split(separator, text) if (entry := each.strip(" \u3000、；;，_"))]

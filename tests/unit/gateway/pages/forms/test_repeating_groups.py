@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import html
+import io
 import re
 from typing import Any
 
 import pytest
+import xlsxwriter
 
 from chassis.util import clock
 from gateway.i18n import CATALOGUES
@@ -275,3 +277,75 @@ def test_offline_form_leaves_rows_for_later() -> None:
     page = at(None, {"cases.get_item": ITEM})[1].get("/app/offline/items/company", headers=EN).text
     assert translate("rows.offline") in page
     assert "_add_row" not in page
+
+
+def test_save_and_add_another_leads_from_a_valid_row_to_one_new_row() -> None:
+    draft = MergedDraft()
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/holders-p1?from=check")
+    row = tab.find('name="_next_row" value="([^"]+)"')
+    tab.send({"holders-p1-capital": "many", "_next_row": row})
+    assert (tab.page.status_code, len(draft.form["holders"])) == (422, 2)
+    wrong = tab.page
+    for _ in range(2):
+        tab.page = wrong
+        tab.send({"holders-p1-capital": "5", "_next_row": row})
+    assert str(tab.page.url).endswith(f"/questions/{row}?from=check")
+    assert [holder.get("capital") for holder in draft.form["holders"]] == ["30", "5", None]
+
+
+def open_import(draft: MergedDraft) -> Tab:
+    tab = Tab(signed_in(draft.answers)[1], f"{DRAFT}/questions/2")
+    tab.send({"_import_rows": tab.find('name="_import_rows" value="([^"]+)"')})
+    return tab
+
+
+def test_pasted_rows_are_added_once_and_an_error_stands_at_its_cell() -> None:
+    draft = MergedDraft()
+    tab = open_import(draft)
+    empty = tab.page
+    for _ in range(2):
+        tab.page = empty
+        tab.send({"pasted": f"赵敏\t自然人\t{THIRD['number']}\t\t60\r\n\t自然人\t1.1E+17\t\t1,000\r\n"})
+    _, _, third, fourth = draft.form["holders"]
+    assert third == THIRD | {"id": third["id"]}
+    assert fourth["capital"] == "1000"
+    assert f'id="holders-{fourth["id"]}-number"' in tab.page.text
+    assert f'id="holders-{fourth["id"]}-name"' in tab.page.text
+    assert f'id="holders-{third["id"]}-number"' not in tab.page.text
+
+
+def test_a_workbook_replaces_the_rows_by_its_headings() -> None:
+    content = io.BytesIO()
+    with xlsxwriter.Workbook(content) as workbook:
+        workbook.add_worksheet().write_row(0, 0, ["填写说明"])
+        sheet = workbook.add_worksheet()
+        headings = ["序号", "出资额（万元）", "*名称", "Type", "身份证号码"]
+        for index, line in enumerate(
+            [["股东名册"], headings, [1, 60, "赵敏", "自然人", THIRD["number"]], [2], ["合计", 60]]
+        ):
+            sheet.write_row(index, 0, line)
+    draft = MergedDraft()
+    tab = open_import(draft)
+    fields = Filled(tab.page.text, "application").fields | {"_replace": "1"}
+    tab.client.post(str(tab.page.url), data=fields, files={"file": ("股东.xlsx", content.getvalue())}, headers=EN)
+    (holder,) = draft.form["holders"]
+    assert holder == THIRD | {"id": holder["id"]}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("pasted", "error"),
+    [
+        ("", "Either paste"),
+        ("名称\t出资额（元）\n赵敏\t600000", "“出资额（元）” is unknown"),
+        ("1\t2\t3\t4\t5\t6", "more columns"),
+        pytest.param("赵敏\n" * 300, "302 entries", id="too many"),
+    ],
+)
+def test_a_table_that_does_not_fit_changes_nothing_and_stays_on_the_page(pasted: str, error: str) -> None:
+    draft = MergedDraft()
+    tab = open_import(draft)
+    tab.send({"pasted": pasted})
+    assert error in tab.page.text
+    assert pasted in tab.page.text
+    assert draft.form["holders"] == HOLDERS

@@ -204,3 +204,18 @@ def test_ticked_company_facts_are_prefilled_and_stated_in_the_result(audience):
 def test_the_result_of_an_imported_business_service_has_the_company_ticked():
     result = Drafts(audience="organisation", generated=True).open("procedure", "result")
     assert set(result.values["result.fields"]) > set(COMPANY_ANSWERS)
+
+
+@pytest.mark.parametrize(
+    ("line", "optional"),
+    [
+        ("设备（表格）：名称、备注（选填）", [False, False, True]),
+        ("设备（表格）（选填）：名称（必填）、备注", [True, False, False]),
+        ("设备\t表格\t选填\t名称\t备注（选填）", [True, False, True]),
+    ],
+)
+def test_a_note_at_a_pasted_column_is_not_about_its_table(line, optional):
+    table = paste_parser.question_in(line)
+    questions = [table, *table["rows"].values()]
+    assert [question["title"] for question in questions] == ["设备", "名称", "备注"]
+    assert ["optional" in question for question in questions] == optional
