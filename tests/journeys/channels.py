@@ -146,7 +146,7 @@ class Pages(Channel):
             files[name] = _scan(application.agent, name.removeprefix("_file."))
             application.uploaded.add(name)
         typed |= {name: reason for name, reason in application.reasons.items() if name in form.fields}
-        if "seen" in form.fields and not application.reasons:
+        if "seen" in form.fields:
             typed["seen"] = form.fields["seen"]
         if any(name == "wish" for name, _, _ in form.buttons):
             typed["wish"] = "submit"

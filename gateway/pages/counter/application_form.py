@@ -236,6 +236,9 @@ async def _refused(
 
 def _ticks_in(posted: FormData) -> Ticks:
     ticks = Ticks.posted(posted)
+    # "all seen" also ticks a document for which the clerk has just typed a reason
+    absent = absences.reasons_in(posted)
+    ticks = replace(ticks, seen=[code for code in ticks.seen if code not in absent])
     return (
         replace(ticks, seen=[*dict.fromkeys((*_documents_in(posted), *ticks.seen))])
         if EVERY_DOCUMENT in posted

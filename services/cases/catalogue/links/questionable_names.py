@@ -6,7 +6,7 @@ import re
 from typing import Final
 
 # The business licence has replaced the first five (国办发〔2016〕53号), and the residence permit the last.
-_DISCONTINUED: Final = re.compile("组织机构代码证|税务登记证|社会保险登记证|社保登记证|统计登记证|暂住证")
+_DISCONTINUED: Final = re.compile("组织机构代码证|税务登记证|社会保险登记证|社保登记证|统计登记证|暂住证(?!明)")
 _SUCCESSOR: Final = re.compile("营业执照|信用代码|居住证")
 
 # The 20 kinds of the list in 民发〔2020〕20号, with their other names.
@@ -17,7 +17,7 @@ _COMMITTEE_KINDS: Final = re.compile(
     "|住所|经营场所|经营性用房|无扰民|遗失)的?证明"
 )
 _COMMITTEE: Final = re.compile("[居村]委|[居村]民委员会|村.?居|社区")
-_OTHER_ISSUER: Final = re.compile("公安|派出所|医院|医疗|医学|法院|公证|(?:单位|部门|机关|机构)[出开]具")
+_OTHER_ISSUER: Final = re.compile("公安|派出所|医院|医疗|医学|法院|公证|刊登|外国|台湾|(?:单位|部门|机关|机构)[出开]具")
 
 
 def is_discontinued(name: str) -> bool:
