@@ -12,7 +12,7 @@ from typing import Any
 
 from onehall.contracts.doubts import numbers, persons, words
 from onehall.contracts.doubts.doubt import Doubt
-from onehall.contracts.questions import flatten
+from onehall.contracts.questions import flatten, held_licence
 
 __all__ = ["Doubt", "find_doubts"]
 
@@ -24,6 +24,8 @@ def find_doubts(item: Mapping[str, Any], answers: Mapping[str, Any]) -> list[Dou
     names its key, such as `holders-k3-name`.
     """
     item, answers = flatten(item, answers)
+    # nobody types this text
+    answers.pop(held_licence.QUESTION, None)
     found: dict[str, Doubt] = {}
     for warning in _every(item, answers):
         found.setdefault(warning.field, warning)

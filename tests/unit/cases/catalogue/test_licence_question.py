@@ -2,6 +2,7 @@
 
 import pytest
 
+from onehall.contracts.doubts import find_doubts
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.validation.rules import errors_of
@@ -40,3 +41,8 @@ def test_an_effect_needs_its_situation_and_its_question():
     errors = str(errors_of([item]))
     assert "$.result.situation_effects" in errors
     assert "held_licence" in errors
+
+
+@pytest.mark.parametrize("answer", ["202612290000000025-1", "paper"])
+def test_a_choice_is_never_implausible(answer):
+    assert find_doubts(compile_with({"effect": "ends"}), {"held_licence": answer}) == []
