@@ -19,7 +19,6 @@ FIELDS: Final = {
         "steps",
         "parts",
         "channels",
-        "handling",
         "agents",
         "cross_region",
         "provisional_acceptance",

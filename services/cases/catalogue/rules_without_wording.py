@@ -30,6 +30,8 @@ _CHANGES_NO_FORM: Final = (
     "service",
     "generated",
     "guide",
+    "handling",
+    "agents",
 )
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""

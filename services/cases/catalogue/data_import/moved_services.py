@@ -21,7 +21,7 @@ def recognise_moved(listed: Sequence[tuple[Row, Source]], published: Mapping[str
     codes = {source["code"] for _, source in listed}
     new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
     for head, source in listed:
-        if source["code"] not in published and not (head["item_code"] or head["variant_code"]):
+        if source["code"] not in published:
             new[_without_department(source)].append((head, source))
     unlisted = [item for code, item in published.items() if code not in codes and _has_made_code(item)]
     namesakes: dict[Names, list[Description]] = defaultdict(list)
@@ -38,6 +38,8 @@ def recognise_moved(listed: Sequence[tuple[Row, Source]], published: Mapping[str
         head, source = new[names][0]
         candidates = [item for item in items if _office(item) in covered]
         if len(candidates) == len(new[names]) == 1:
+            if head["item_code"] or head["variant_code"]:
+                source["official_code"] = source["code"]
             source["code"] = candidates[0]["code"]
         else:
             report.warn(

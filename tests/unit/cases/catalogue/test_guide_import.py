@@ -353,7 +353,7 @@ def test_a_service_without_a_code_moves_only_if_the_list_speaks_for_its_departme
     moved = [row | {"实施主体": "区城管局"} for row in own]
     before = published(listed(*own))
     codes = [item["code"] for item in before]
-    for rows in ([moved[0], *own[1:]], moved):
+    for rows in ([moved[0], *own[1:]], [moved[0] | {"实施编码": "T1"}, *own[1:]], moved):
         after = published(listed(*rows), before)
         assert [item["code"] for item in after] == codes
         assert published(listed(*rows), after) == after

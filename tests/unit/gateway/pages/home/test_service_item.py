@@ -138,6 +138,20 @@ def test_a_guide_says_what_it_knows_in_every_channel_and_is_never_free(base: str
     assert ask in page
 
 
+def test_an_open_guide_claims_only_what_its_list_has_said() -> None:
+    def read(base: str = "", **keys: object) -> str:
+        item = guide(promised_days=1, statutory_days=2, audience="any", **keys) | {"online": True}
+        return make_gateway_client(FakeRpc({"cases.get_item": item})).get(f"{base}/items/dog?lang=zh-Hans").text
+
+    silent = read(documents={"form": {"name": "申请表"}})
+    assert not re.search("全市都可以办|个人和单位|不用到现场", silent)
+    assert "到办理窗口领取" in silent
+    assert "mandates/ask?item" in silent
+    assert "mandates/ask?item" not in read(agents=False)
+    assert "/items/dog/apply" not in read(handling="counter")
+    assert "/items/dog/apply" in read("/hall/visit", handling="counter")
+
+
 def test_without_a_place_in_the_guide_the_directory_says_where_to_go() -> None:
     office = {"address": "思源大道1号", "phone": "0826-5550100", "hours": "周一至周五"}
     item = guide() | {"contacts": {"office": office, "halls": [office | {"code": "centre", "name": "市民中心"}]}}
