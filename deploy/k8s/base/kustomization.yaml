@@ -52,6 +52,10 @@ patches:
     target:
       kind: Deployment
       labelSelector: app.kubernetes.io/component=sealer
+  - path: importing.yaml
+    target:
+      kind: Deployment
+      labelSelector: app.kubernetes.io/name=cases
   - path: decoding.yaml
     target:
       kind: Deployment

@@ -64,13 +64,9 @@ def _list_gone(
         for item in store.load_versions(session, published)
         if item["code"] in read.cancelled or (item["department"], item["region"]) in offices
     ]
-    departments = {catalogue.get(item["code"]).department for item in gone}
-    drafted = {
-        code
-        for department in departments
-        for draft in drafts.list_drafts(session, department)
-        for code in draft.base_versions
-    }
+    # a draft may be of the department that a service had before a handover
+    departments = {item["department"] for item in gone} | {catalogue.get(item["code"]).department for item in gone}
+    drafted = {code for draft in drafts.list_drafts(session, list(departments)) for code in draft.base_versions}
     for item in gone:
         code = item["code"]
         if plan.current[code].origin != IMPORT or code in drafted or catalogue.bundle_of(catalogue.get(code)):

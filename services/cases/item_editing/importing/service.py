@@ -19,7 +19,7 @@ from chassis.db.database import Session
 from chassis.runtime.rpc import rpc
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.guide_import import GuideImport, ImportOptions, Status
+from onehall.contracts.responses.guide_import import GuideImport, ImportOptions, ImportReport, Status
 from services.cases.core.base import CasesBase
 from services.cases.item_editing.importing import store
 from services.cases.rules.validation import field_error
@@ -83,7 +83,7 @@ def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) 
         "files": row.options["files"],
         "done": row.done,
         "total": row.total,
-        "report": row.report or {},
+        "report": row.report or ImportReport(),
         "differences": row.differences or [],
     }
 
