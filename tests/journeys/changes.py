@@ -173,7 +173,7 @@ class DepartmentMerged(Change):
         journey.record("access.successor", not before.is_success, "the case was open to them before the merger")
         city.run("city", "merge", code, "--into", DEPARTMENT, "--yes")
         wait_until("the service has followed", lambda: successor.read(f"/items/{code}")["department"] == DEPARTMENT)
-        listed = [case["number"] for case in successor.read(f"/cases?q={journey.number}")["items"]]
+        listed = [case["number"] for case in successor.read("/cases", q=journey.number)["items"]]
         journey.record("access.successor", listed == [journey.number], listed)
         journey.officer = None
 

@@ -33,7 +33,12 @@ def withdraw(
         raise BrokenCatalogue(errors)
     mark = {"successor": successor} if successor else {}
     changed = [
-        (item, ServiceItem(item.description | {"version": item.version + 1, "online": False, WITHDRAWN: mark}))
+        (
+            item,
+            ServiceItem(
+                (item.stored or item.description) | {"version": item.version + 1, "online": False, WITHDRAWN: mark}
+            ),
+        )
         for item in items
         if not item.is_withdrawn or (successor and item.description[WITHDRAWN] != mark)
     ]

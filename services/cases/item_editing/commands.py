@@ -107,5 +107,6 @@ def _require_free_codes(tx: Transaction, draft: Draft, source: Source) -> None:
         if code in tx.catalogue:
             item = tx.catalogue.get(code)
             is_ours = code in draft.base_versions or item.description.get("service") == draft.code
-            if not is_ours or (item.department, item.region) != (own["department"], str(own["region"])):
+            department = tx.catalogue.handovers.successors.current(own["department"], item.region, code)
+            if not is_ours or (item.department, item.region) != (department, str(own["region"])):
                 raise draft_validation.refusal("taken", code)

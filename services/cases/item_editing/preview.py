@@ -56,6 +56,7 @@ def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dic
     errors = item_rules.errors_of(description) if report.errors else []
     if description is None or any(getattr(each.translations, "key", "") not in _HARMLESS for each in errors):
         return preview | {"problems": validation_errors.problems_of(source)}
+    description = tx.catalogue.handovers.apply(description).description
     # otherwise the made-up answers would find real cases that have the same
     item = ServiceItem({key: value for key, value in description.items() if key != "counts_once"})
     own = with_family(report.files[0].items[item.code], report.links)

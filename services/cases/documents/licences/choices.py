@@ -103,7 +103,8 @@ def _find_rule(tx: Transaction, licence: Licence, effect: Effect | None, office:
     is_own = isinstance(office, Case) and licence.followed_by == office.number and result.is_revocable
     if result.status != domain.VALID and not is_own:
         return "licenceFollowed" if licence.followed_by else "licenceRevoked"
-    if not family.is_competent(tx.catalogue, result, office.department, office.region):
+    item = office.item if isinstance(office, Case) else office.code
+    if not family.is_competent(tx.catalogue, result, office.department, office.region, item):
         return "licenceElsewhere"
     if effect == "replaces" and result.valid_until and result.valid_until < filing_day(tx.now):
         return "licenceExpired"

@@ -42,13 +42,15 @@ def type_of(catalogue: Catalogue, result: Origin) -> str | None:
     return None
 
 
-def is_competent(catalogue: Catalogue, result: Origin, department: str, region: str) -> bool:
+def is_competent(catalogue: Catalogue, result: Origin, department: str, region: str, item: str) -> bool:
     """Return whether an office may act on a licence: its department has issued it or has that service today, and its
-    region contains the licence's."""
+    region contains the licence's. It may also have taken over `item`, the service that acts, from such a department."""
     departments = {result.department}
     if result.item in catalogue:
         departments.add(catalogue.get(result.item).department)
-    return department in departments and nearest([region], result.region) is not None
+    current = catalogue.handovers.successors.current
+    departments |= {current(code, result.region, service) for code in departments for service in (result.item, item)}
+    return current(department, region, item) in departments and nearest([region], result.region) is not None
 
 
 def list_services(catalogue: Catalogue, result: Origin) -> list[FamilyService]:
@@ -84,7 +86,7 @@ def _list_all(catalogue: Catalogue, result: Origin) -> list[FamilyService]:
     competent = [
         item
         for item in catalogue.family_of(type_of(catalogue, result) or "")
-        if not item.is_withdrawn and is_competent(catalogue, result, item.department, item.region)
+        if not item.is_withdrawn and is_competent(catalogue, result, item.department, item.region, item.code)
     ]
     local = district_selection.one_of_each(catalogue, competent, result.region)
     services = [service for item in local for service in _split(item) if service["effect"] in _ORDER]

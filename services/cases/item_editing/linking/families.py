@@ -36,7 +36,7 @@ def load_own_services(tx: Transaction) -> list[Service]:
     services = load_services(tx.session)
     if decides_for_city(tx.actor):
         return services
-    return [service for service in services if is_competent(tx.actor, service.department, service.region)]
+    return [service for service in services if is_competent(tx.actor, service.department, service.region, service.code)]
 
 
 def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> FamilyList:
@@ -104,7 +104,7 @@ def _require_own_types(tx: Transaction, types: Collection[str], links: Links) ->
             owners[item.result.code].add(item.department)
     for code in types:
         departments = {*owners[code], *shipped().get(code, {}).get("given_by", {}).values()}
-        if departments and tx.actor.department not in departments:
+        if departments and not any(tx.actor.works_for(department, tx.actor.region or "") for department in departments):
             raise ActionNotAllowed("link", "foreign-type")
 
 

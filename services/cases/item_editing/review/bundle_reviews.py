@@ -77,14 +77,17 @@ def list_to_agree(tx: Transaction, draft: Draft) -> list[str]:
         return []
     published = queries.published(tx, draft.code)
     followed = proposals.with_proposal(tx, proposals.with_new_wording(tx, published.source)) if published else None
-    before = _entries(followed) if followed else []
+    before = _entries(tx, followed) if followed else []
     new_meanings = _list_new_meanings(followed, draft.source) if followed else set()
     changed = [
         (office, part)
-        for office, part in _entries(draft.source)
+        for office, part in _entries(tx, draft.source)
         if (office, part) not in before or not new_meanings.isdisjoint(part["fields"].values())
     ]
-    offices = {code: (each["department"], each["region"]) for code, each in items.items()}
+    current = tx.catalogue.handovers.successors.current
+    offices = {
+        code: (current(item["department"], item["region"], code), item["region"]) for code, item in items.items()
+    }
     return sorted({part["item"] for office, part in changed if offices.get(part["item"], office) != office})
 
 
@@ -99,6 +102,6 @@ def _list_new_meanings(before: Source, after: Source) -> set[str]:
     return names
 
 
-def _entries(source: Source) -> list[tuple[tuple[str, str], dict[str, Any]]]:
-    items = compile_source(source, online=True)
+def _entries(tx: Transaction, source: Source) -> list[tuple[tuple[str, str], dict[str, Any]]]:
+    items = [tx.catalogue.handovers.apply(item).description for item in compile_source(source, online=True)]
     return [((each["department"], each["region"]), part) for each in items for part in each.get("parts", ())]

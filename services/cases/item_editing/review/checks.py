@@ -59,8 +59,10 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
     except BrokenCatalogue as broken:
         return None, as_problems(sources[0], broken.errors)
     new = [each.description for each in plan.versions.values()]
-    errors = [error for each in new for error in _errors_of_ownership(ServiceItem(each), published)]
-    errors += [error for description in new for error in _errors_of_staffing(tx, ServiceItem(description))]
+    errors = [error for each in new for error in _errors_of_ownership(tx.catalogue.handovers.apply(each), published)]
+    errors += [
+        error for description in new for error in _errors_of_staffing(tx, tx.catalogue.handovers.apply(description))
+    ]
     errors += bundle_updates.list_errors(tx.session, {item["code"]: item for item in new})
     for draft in drafts:
         if split_by_region(draft.source).keys() <= plan.skipped.keys():

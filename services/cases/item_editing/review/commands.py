@@ -23,6 +23,7 @@ from services.cases.catalogue import imported_guide_store
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.handling import staffing
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries
@@ -205,7 +206,11 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
 def _notify_reviewers(tx: Transaction, draft: Draft) -> None:
     published = queries.published(tx, draft.code)
     regions = access.list_changed_regions(published.source if published else None, draft.source)
-    for account in staffing.list_officers(tx.session, tx.places, draft.department, regions):
+    code = next(
+        (code for code, item in split_by_region(draft.source).items() if str(item["region"]) == regions[0]), draft.code
+    )
+    department = tx.places.successors.current(draft.department, regions[0], code)
+    for account in staffing.list_officers(tx.session, tx.places, department, regions):
         if account not in (*draft.authors, tx.actor.subject):
             outbox.add(tx.session, ItemReviewWanted(str(uuid.uuid4()), account, draft.code), sequence=1, actor=tx.actor)
 

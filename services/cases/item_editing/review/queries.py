@@ -139,7 +139,7 @@ def _compile(tx: Transaction, draft: Draft) -> tuple[dict[str, ServiceItem], lis
         versions = plan_edits(tx.session, [draft.source]).versions
     except BrokenCatalogue as broken:
         return {}, as_problems(draft.source, broken.errors)
-    return {code: ServiceItem(each.description) for code, each in versions.items()}, []
+    return {code: tx.catalogue.handovers.apply(each.description) for code, each in versions.items()}, []
 
 
 def _comparisons(before: Mapping[str, ServiceItem], after: Mapping[str, ServiceItem]) -> list[Comparison]:

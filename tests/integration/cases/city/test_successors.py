@@ -220,6 +220,21 @@ def test_a_service_moves_with_its_own_cases_by_command_or_by_list(town):
     assert town.call("get_item", town.meals)["department"] == town.old
 
 
+def test_the_successor_edits_and_publishes_an_inherited_service(town):
+    town.change(departments=[town.department(town.old, closed=True, successor=town.new)])
+    editor = officer(town.new)
+    draft = town.call("get_item_draft", town.meals, actor=editor)
+    source = draft["source"] | {"promised_days": 2}
+    revision = town.call("save_item_draft", town.meals, source, draft["revision"], actor=editor)["revision"]
+    (compared,) = town.call("get_item_review", town.meals, actor=editor)["items"]
+    assert compared["before"]["department"] == compared["after"]["department"] == town.new
+    town.call("review_item_draft", town.meals, "submit", revision, actor=editor)
+    town.call("review_item_draft", town.meals, "approve", revision, actor=replace(editor, subject="colleague"))
+    town.call("refresh_catalogue")
+    published = town.call("get_item", town.meals)
+    assert (published["department"], published["promised_days"]) == (town.new, 2)
+
+
 def test_services_that_lose_their_last_officer_are_named_before_and_after(town):
     town.file_case(town.meals)
     lost = {"department": town.old, "region": REGION, "items": [town.meals, town.visits], "cases": 1}
