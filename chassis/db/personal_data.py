@@ -85,7 +85,7 @@ class NotPersonal:
 
 
 Declaration: TypeAlias = Personal | PartOf | Unowned | NotPersonal
-Tables: TypeAlias = Mapping[str, Declaration | tuple[Personal | Unowned, ...]]
+Tables: TypeAlias = Mapping[str, Declaration | tuple[Personal | PartOf | Unowned, ...]]
 
 WITH_ACCOUNT: Final = Keep("until its owner removes it, or closes the account")
 

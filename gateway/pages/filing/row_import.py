@@ -120,6 +120,6 @@ def _render(opened: DraftContext, group: Question, posted: FormData, fault: str 
         columns=[(column, decimals.units_of(column.schema)) for column in list_typed_columns(group)],
         url=f"{opened.address}/rows/{group.name}{origin_query(page.request.query_params.get(ORIGIN))}",
         back=opened.list_of(group.name),
-        posted=posted,
+        typed=posted,
         fault=fault,
     )

@@ -169,6 +169,8 @@ def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
         "fetched": [],
         "waived": [],
         "offers": [],
+        "may_be_absent": [],
+        "absent": {},
         **changes,
     }
 

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
-from sqlalchemy import Row, text
+from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.cases.core.transaction import Transaction
@@ -101,7 +101,7 @@ def list_standing(session: Session, number: str, item: Mapping[str, Any]) -> set
     return {row.document for row in session.execute(text(STANDING), {"numbers": [number]})}
 
 
-def _decrypt(tx: Transaction, rows: Iterable[Row[Any]]) -> defaultdict[str, Reasons]:
+def _decrypt(tx: Transaction, rows: Iterable[Sequence[Any]]) -> defaultdict[str, Reasons]:
     found = defaultdict[str, Reasons](dict)
     for owner, row_id, reason, document in rows:
         plaintext = tx.ciphers.files.decrypt_or_none(bytes(reason), str(row_id).encode())
