@@ -22,6 +22,11 @@ class ChangeDraft(TypedDict):
     """Whether it lacks a current value, for example after a second change."""
 
 
+class ChangeGuide(TypedDict):
+    code: str
+    name: dict[str, str]
+
+
 class OutdatedLicence(TypedDict):
     number: str
     name: dict[str, str]
@@ -31,6 +36,8 @@ class OutdatedLicence(TypedDict):
     facts: list[ChangedFact]
     services: list[FamilyService]
     """The open services that can change it, the most fitting first."""
+    guides: list[ChangeGuide]
+    """Without `services`, those whose names suggest that they change it."""
     draft: ChangeDraft | None
     case: str | None
     """The open case that acts on it."""

@@ -115,7 +115,7 @@ remark:
       optional: true
 # what the officer enters for a licence of a confirmed family, because no list has it
 licence:
-  licence_number: {title: {zh-Hans: 证照编号, en: Licence number}, public: true, example: 示例第0001号}
+  licence_number: {title: {zh-Hans: 证照编号, en: Licence number}, example: 示例第0001号}
   licence_particulars:
     title: {zh-Hans: 载明事项, en: Particulars}
     hint: {zh-Hans: 如地点、范围、类别，将印在证照上, en: "Such as the site, the scope or the class. They are printed on the licence."}

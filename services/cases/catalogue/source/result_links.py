@@ -8,7 +8,7 @@ from typing import Any
 from chassis.domain.document_name_detection import material_name
 from onehall.contracts.questions.company import COMPANY_ANSWERS
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
-from services.cases.catalogue.document_kinds import may_be_printed
+from services.cases.catalogue.document_kinds import DocumentType, may_be_printed
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, ItemResult
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
 from services.cases.catalogue.result_fields import VALID_UNTIL
@@ -28,7 +28,7 @@ def with_family(source: dict[str, Any], links: Links) -> dict[str, Any]:
     if link and takes_family(source):
         result |= _compile_effects(link, source)
         if link.type:
-            result = _compile_licence(link, source, result) | {"name": links.types[link.type].name}
+            result = _compile_licence(link, links.types[link.type], source, result)
             source = _with_company_questions(source, link, links)
         elif result["effect"] == "pays":
             result.setdefault("form", "payment")
@@ -69,15 +69,23 @@ def _compile_effects(link: ResultLink, source: Mapping[str, Any]) -> dict[str, A
     return {"effect": first}
 
 
-def _compile_licence(link: ResultLink, source: Mapping[str, Any], written: dict[str, Any]) -> dict[str, Any]:
-    result = {"code": link.type, "form": "certificate", "electronic": True} | written
+def _compile_licence(
+    link: ResultLink, known: DocumentType, source: Mapping[str, Any], written: dict[str, Any]
+) -> dict[str, Any]:
+    result = {"code": link.type, "form": "certificate", "electronic": True} | written | {"name": known.name}
     if link.is_handed_back:
         result.setdefault("hand_back", True)
+    # a passport gets its number when it is made, after the approval
+    if not known.is_printed or not may_be_printed(known.name["zh-Hans"]):
+        return result
     is_described = "granted" in written or ("generated" not in source and written.get("electronic"))
     has_holder = "fields" in written or ("form" not in source and source.get("applicant") is not False)
     if is_described or not has_holder or GIVES_DOCUMENT.isdisjoint(dict(link.effects).values()):
         return result
     asks = dict(defaults()["licence"])
+    if known.held_by == "person":
+        # the number of a disability card contains the ID number
+        asks["licence_number"] = asks["licence_number"] | {"identifies": True}
     if link.is_unlimited or any(key.startswith("valid") for key in written):
         del asks[VALID_UNTIL]
     # without `complete`, a program's approval would issue a licence that is valid for ever

@@ -12,6 +12,7 @@ from onehall.contracts.questions.conditional_documents import QUESTION as SITUAT
 from onehall.contracts.responses.licence_changes import ChangeDraft, OutdatedLicence, OutdatedLicences, PreparedChanges
 from onehall.contracts.responses.licences import FamilyService
 from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.amendment_services import amendments_of
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.core import access_log, draft_access
@@ -44,7 +45,7 @@ def list_licence_changes(tx: Transaction, account: Mapping[str, Any] | None) -> 
         return {"items": [], "total": 0}
     access_log.log_personal_data_access(tx, tx.actor.subject, access.RESULT)
     filed = cases.list_open_by_licence(tx.session, tx.actor.subject)
-    shown = sorted(outdated, key=lambda found: found.number in filed)[:_MAX_LISTED]
+    shown = sorted(outdated, key=lambda found: (found.number in filed, not _list_services(tx, found)))[:_MAX_LISTED]
     drafts = _load_drafts(tx)
     gaps = list_gaps(tx, list(drafts.values()))
     labels = choices.describe(tx, [found.licence for found in shown])
@@ -161,6 +162,7 @@ def _view(tx: Transaction, found: Outdated, label: dict[str, str], case: str | N
     today = tx.catalogue.get(item.code) if item.code in tx.catalogue else item
     # a decision from before its service was linked does not bear the licence's name
     declared = (item if result.form == "certificate" else today).result
+    services = _list_services(tx, found)
     return {
         "number": found.number,
         "name": declared.name if declared else item.name,
@@ -168,7 +170,8 @@ def _view(tx: Transaction, found: Outdated, label: dict[str, str], case: str | N
         "issuer": issuer_in(tx, result, item).name or {"zh-Hans": result.department},
         "phone": today.description.get("guide", {}).get("phone"),
         "facts": found.facts,
-        "services": _list_services(tx, found),
+        "services": services,
+        "guides": [] if services else amendments_of(tx.catalogue, today),
         "draft": None,
         "case": case,
     }

@@ -51,6 +51,16 @@ def test_an_identity_document_is_never_printed(code, is_written):
     written = {"result": {"code": code, "effect": "issues", "electronic": True}} if is_written else {}
     result = compile_item(GUIDE | written, "first", online=True, links=links)["result"]
     assert (result["code"], result["electronic"]) == (code, False)
+    assert "granted" not in result
+
+
+def test_an_added_question_keeps_the_last_day_and_a_personal_number_is_not_public():
+    links = Links(results={"first": ResultLink(ISSUES, "cn-disability-card")})
+    item = compile_item(GUIDE | {"result": {"asks": {"grade": "等级"}}}, "first", online=True, links=links)
+    granted = item["result"]["granted"]
+    assert granted["required"] == ["licence_number", "valid_until", "grade"]
+    assert granted["properties"]["licence_number"].keys() & {"x-public", "x-identifies"} == {"x-identifies"}
+    assert rules.errors_of([item]) == []
 
 
 def test_the_own_result_is_optional_only_where_it_is_issued_and_a_new_situation_only_decides():
