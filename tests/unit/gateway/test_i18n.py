@@ -106,7 +106,7 @@ KEY_PREFIXES = (
     "theme.", "waiting.", "waiting-day.", "waiting-button.", "done.", "offers.why-",
     "preview.", "help.", "privacy.", "accessibility.", "staff-guide.",
     "entries.", "checklist.step.", "checklist.setting.", "checklist.connection.", "checklist.without.",
-    "verified-identity.", "link-state.", "document-holder.",
+    "verified-identity.", "link-state.", "document-holder.", "result-effect.", "changed-fact.", "change-failed.",
     "item-field.", "item-hint.", "item-option.", "item-answer.", "item-refused.",
     "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-",
     "staff-case.reason-",

@@ -42,7 +42,7 @@ def save_families(session: Session, decisions: Sequence[FamilyDecision], author:
         raise ActionNotAllowed("link", "upgrade-unfinished")
     catalogue_store.lock(session)
     links = store.load(session)
-    changes = {}
+    changes: dict[str, ResultLink | None] = {}
     added = []
     for decision in decisions:
         link = decision.link and _complete(decision.link, decision, links)
