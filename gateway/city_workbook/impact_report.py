@@ -33,7 +33,7 @@ def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Di
             name_office(*usage["code"].rsplit(".", 1)) if usage["kind"] == "offices" else translate.pick(usage["name"])
         )
         if sentences := _describe_usage(usage, translate):
-            found.append((name, " ".join(sentences)))
+            found.append((name, (" " if translate.language == "en" else "").join(sentences)))
     for office in result.get("unstaffed", ()):
         text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
         found.append((name_office(office["department"], office["region"]), text))

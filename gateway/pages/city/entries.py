@@ -107,17 +107,19 @@ class Editor:
         """Close an entry or move a service to it. If something depends on that, show it first, and ask."""
         page = self.page
         in_use = await page.call_as_oneself(identity.get_in_use)
+        # the offer to close what cannot be deleted posts no revision, and has shown no preview
+        is_sure = is_confirmed(posted) and "revision" in posted
         arguments = (change, self.directory.revision, in_use)
-        result = await page.call_as_oneself(cases.change_directory, *arguments, not is_confirmed(posted))
+        result = await page.call_as_oneself(cases.change_directory, *arguments, not is_sure)
         impact = describe_impact(result, page.translate, self.directory.source)
-        if not (result["errors"] or impact or is_confirmed(posted)):
+        if not (result["errors"] or impact or is_sure):
             result = await page.call_as_oneself(cases.change_directory, *arguments, False)
         chosen = {name: text_in(posted, name) for name in ("successor", "item") if name in posted}
         if result["errors"]:
             field = "item" if action == "move" else ""
             faults = {field or error["field"]: self._message_of(error) for error in result["errors"]}
             return self.render_form(entry, faults=faults, chosen=chosen)
-        if is_confirmed(posted) or not impact:
+        if is_sure or not impact:
             return await self.done("saved" if action == "move" else "closed", entry["code"])
         name = self.directory.name_of(self.kind, entry["code"])
         question = Confirmation(
@@ -127,7 +129,7 @@ class Editor:
             keep=page.translate("entries.keep"),
             action_url=f"{self.url_of(entry['code'])}/{action}",
             page=self.url_of(entry["code"]),
-            fields=list(chosen.items()),
+            fields=[*chosen.items(), ("revision", str(self.directory.revision))],
         )
         return render_confirmation(page, question)
 

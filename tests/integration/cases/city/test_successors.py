@@ -19,9 +19,12 @@ from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import cache
+from services.cases.catalogue.handovers import Handovers
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city import commands
 from services.cases.city.edit_context import Editing
+from services.cases.documents.licences import family
 from tests.support.cases.city import Replica
 from tests.support.servers.command_line import call_command
 
@@ -251,6 +254,17 @@ def test_services_that_lose_their_last_officer_are_named_before_and_after(town):
             patch.setenv(name, value)
         (finding,) = [finding for finding in unstaffed_services.find() if finding.values["department"] == town.third]
     assert town.meals in finding.values["items"]
+
+
+def test_a_case_from_before_a_merger_can_change_a_licence_from_after_it():
+    catalogue = Catalogue([])
+    catalogue.handovers = Handovers(Successors([("old", "", "", "new"), ("new", "", "cancel", "third")]))
+    for issuer in ("old", "new"):
+        licence = family.Issued("permit", "issue", issuer, REGION)
+        assert family.is_competent(catalogue, licence, "old", REGION, "change")
+        assert family.is_competent(catalogue, licence, "new", REGION, "change")
+        assert family.is_competent(catalogue, licence, "third", REGION, "cancel")
+        assert not family.is_competent(catalogue, licence, "third", REGION, "change")
 
 
 DEPARTMENTS = st.sampled_from("abcd")

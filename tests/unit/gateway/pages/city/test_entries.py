@@ -280,7 +280,7 @@ def test_closing_shows_what_depends_on_the_entry_and_saves_only_when_confirmed(o
     assert "已开通事项 2、在办件 1,200、工作人员 3。" in asked
     assert 'name="successor" value="civil-affairs"' in asked
     assert operator.revision == 1
-    operator.post("departments/ageing/close", {"successor": "civil-affairs", "sure": "yes"})
+    operator.post("departments/ageing/close", {"successor": "civil-affairs", "sure": "yes", "revision": "1"})
     assert "由民政局承接" in operator.get("departments")
     operator.post("departments/ageing/reopen")
     assert "successor" not in operator.last("departments")
