@@ -362,6 +362,7 @@ def problems_with(monkeypatch, parts):
         "doubtful_formulas.find",
         "unprovided_documents.find",
         "unchosen_audiences.find",
+        "unstaffed_services.find",
         "expiries.find",
         "manual_repairs.find",
         "wrongly_issued_results.find",
