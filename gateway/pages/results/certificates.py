@@ -19,7 +19,14 @@ from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
-from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, ServiceUnavailable, TooManyDrafts
+from onehall.contracts.errors import (
+    ActionNotAllowed,
+    ItemNotOnline,
+    NotFound,
+    ServiceError,
+    ServiceUnavailable,
+    TooManyDrafts,
+)
 from onehall.contracts.responses.licences import LicenceDraft
 
 router = APIRouter(prefix="/certificates")
@@ -118,7 +125,7 @@ async def apply(page: ThisPage, number: str) -> Response:
 async def _open_draft(page: Page, number: str, call: Awaitable[LicenceDraft], refusal: str, closed: str) -> Response:
     try:
         begun = await call
-    except ActionNotAllowed:
+    except (ActionNotAllowed, NotFound):
         return await _show(page, number, 409, page.translate(refusal))
     except ItemNotOnline:
         return await _show(page, number, 409, page.translate(closed))

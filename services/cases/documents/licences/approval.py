@@ -11,11 +11,12 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any, Final
 
+from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import HOLDS_LICENCE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
-from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import PUBLIC, VALID_UNTIL, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.licences import choices, values
@@ -68,12 +69,13 @@ def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence
     if licence is None:
         return Approval(item, effect)
     granted = granted_in(item.description)
-    kept = values.carry(load_stated(tx, licence), values.list_fields(item, without=item.form.questions))
+    kept = values.carry(
+        apply_answers(tx, item, licence, answers), values.list_fields(item, without=item.form.questions)
+    )
     optional = set(kept)
     if _keeps_last_day(effect, licence):
-        optional.add(VALID_UNTIL)
-        if VALID_UNTIL in granted and licence.result.valid_until:
-            kept[VALID_UNTIL] = licence.result.valid_until.isoformat()
+        optional.update(values.find_day_fields(item).values())
+        kept |= {name: day for name, day in values.keep_days(item, licence.result).items() if name in granted}
     if granted:
         required = [name for name in declared["granted"].get("required", ()) if name not in optional]
         declared["granted"] = declared["granted"] | {"required": required}
@@ -87,7 +89,15 @@ def _keeps_last_day(effect: Effect | None, licence: Licence) -> bool:
 
 
 def load_stated(tx: Transaction, licence: Licence) -> Stated:
-    return Stated.of(licence.content, tx.item(licence.result.item, licence.result.item_version))
+    """Return what a successor takes over. It has its own first and last day, and must not print two of each."""
+    item = tx.item(licence.result.item, licence.result.item_version)
+    return Stated.of(licence.content, item).without(values.find_day_fields(item).values())
+
+
+def apply_answers(tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> Stated:
+    """Return what the licence states with the changes that are applied for."""
+    personal = holder.list_agent_fields(item, licence.result.company) if is_company(licence.result.holder) else ()
+    return values.update(load_stated(tx, licence), values.list_fields(item, personal), answers)
 
 
 def list_warnings(tx: Transaction, approval: Approval, item: ServiceItem, case: Case) -> Iterator[str]:
@@ -111,9 +121,13 @@ def insert_follower(
         # the decision says what was cancelled, whatever the form says
         own = {name: value for name, value in content.fields.items() if name not in values.match(before.schemas, asked)}
         stated = values.update(before, asked, own, own)
+        # otherwise whoever verifies the decision would read the licence's number beside "valid"
+        stated = replace(stated, schemas={name: schema | {PUBLIC: False} for name, schema in stated.schemas.items()})
         store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
         stated = values.update(before, asked, {**given, **content.fields}, content.fields)
+        # what the office grants wins over what was applied for
+        stated = values.update(stated, values.list_fields(approval.item, approval.item.form.questions), content.fields)
         content = replace(content, annex=update_annex(licence.content.annex, content.annex))
         result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:

@@ -7,14 +7,13 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.domain.case_responses import CaseFile
-from onehall.contracts.actors import is_company
+from onehall.contracts.authorization import may_file
 from onehall.contracts.questions import held_licence
 from onehall.contracts.responses.licences import CaseLicence
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import approval, choices, values
-from services.cases.documents.results import holder
+from services.cases.documents.licences import approval, choices
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.views import stated_fields
 from services.cases.rules.workflow import states
@@ -31,7 +30,7 @@ def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, 
     file["item"] = file["item"] | {"result": planned.item.description["result"]}
     if held_licence.is_in(item.description):
         offered = [licence] if licence else []
-        if case.status in states.AWAITING and tx.actor.subject == case.applicant:
+        if case.status in states.AWAITING and tx.actor.subject == case.applicant and may_file(tx.actor, item.code):
             offered += [other for other in choices.list_held(tx, item, case.applicant) if other != licence]
         file["item"] = held_licence.with_choices(file["item"], choices.describe(tx, offered))
     if planned.effect not in ACTS_ON_HELD:
@@ -61,7 +60,6 @@ def _list_changes(
     tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
     before = approval.load_stated(tx, licence)
-    personal = holder.list_agent_fields(item, licence.result.company) if is_company(licence.result.holder) else ()
-    after = values.update(before, values.list_fields(item, personal), answers)
+    after = approval.apply_answers(tx, item, licence, answers)
     changed = {name: value for name, value in after.values.items() if value != before.values[name]}
     return stated_fields(replace(licence.content, fields=changed, schemas=after.schemas), item)

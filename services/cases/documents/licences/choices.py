@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
@@ -27,6 +28,8 @@ POINTER: Final = f"/form/{held_licence.QUESTION}"
 
 _MAX_WORDS: Final = 3
 _MAX_LENGTH: Final = 40
+_PERSONAL_NUMBER: Final = re.compile("[0-9]{17}[0-9Xx]|(?<![0-9])1[3-9][0-9]{9}(?![0-9])")
+"""The number of a disability card, for one, contains its holder's ID number."""
 _ISSUED: Final = {"zh-Hans": "{}签发", "zh-Hant": "{}簽發", "en": "issued on {}"}
 _UNTIL: Final = {"zh-Hans": "有效期至{}", "zh-Hant": "有效期至{}", "en": "last day {}"}
 
@@ -159,13 +162,13 @@ def offer(tx: Transaction, described: dict[str, Any], holder: str) -> dict[str, 
 
 
 def describe(tx: Transaction, licences: Sequence[Licence]) -> dict[str, dict[str, str]]:
-    """Label licences by their numbers. What tells them apart comes first."""
+    """Label licences with what tells them apart, by their numbers."""
     words = [_list_words(tx, licence) for licence in licences]
     common = {word for own in words[:1] for word in own if all(word in other for other in words)}
     labels = {}
     for licence, own in zip(licences, words, strict=True):
         result = licence.result
-        shown = sorted(own, key=lambda word: word in common)[:_MAX_WORDS]
+        shown = ([word for word in own if word not in common] or own)[:_MAX_WORDS]
         days = _UNTIL if result.valid_until else _ISSUED
         labels[result.document_number] = {
             language: " · ".join([*shown, text.format(result.valid_until or result.issued_on), result.document_number])
@@ -182,4 +185,5 @@ def _list_words(tx: Transaction, licence: Licence) -> list[str]:
         for name, field in stated.schemas.items()
         if kind_of(field) in ("text", "long-text", "code") and not field.get("x-identifies")
         if field.get(facts.MARK) in (None, facts.NAME, facts.SOMEBODY_ELSE, "company-address")
+        if not _PERSONAL_NUMBER.search(str(stated.values[name]))
     ]

@@ -10,12 +10,12 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from onehall.contracts.questions.question import questions_of
+from onehall.contracts.questions.question import Question, questions_of
 from services.cases.catalogue.applicant_facts import MARK, SOMEBODY_ELSE
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.question_meaning import carry_answer
-from services.cases.catalogue.result_fields import PUBLIC, Fields, known_in, label_of
-from services.cases.documents.results.domain import Content
+from services.cases.catalogue.result_fields import PUBLIC, Fields, find_granted_days, known_in, label_of
+from services.cases.documents.results.domain import Content, Result
 
 _ASKED_AS: Final = "x-asked-as"
 """The Chinese title of the question, where `x-title` is the official label."""
@@ -34,6 +34,26 @@ class Stated:
         schemas = {**list_fields(item), **content.schemas}
         values = {name: value for name, value in content.fields.items() if name in schemas}
         return cls(values, {name: schemas[name] for name in values})
+
+    def without(self, names: Collection[str]) -> Stated:
+        kept = [name for name in self.values if name not in names]
+        return Stated({name: self.values[name] for name in kept}, {name: self.schemas[name] for name in kept})
+
+
+def find_day_fields(item: ServiceItem) -> dict[str, str]:
+    """Return the fields with the first day (`from`) and the last day (`until`) of the item's result."""
+    return item.description.get("result", {}).get("validity") or find_granted_days(item.description)
+
+
+def keep_days(item: ServiceItem, result: Result) -> dict[str, str]:
+    """Return a licence's first and last day as values of this item's fields for them."""
+    days = {"from": result.valid_from, "until": result.valid_until}
+    known = known_in(item.description)
+    return {
+        name: day.isoformat()
+        for bound, name in find_day_fields(item).items()
+        if (day := days[bound]) and known[name].get("format") == "date"
+    }
 
 
 def list_fields(item: ServiceItem, without: Collection[str] = ()) -> Fields:
@@ -89,6 +109,26 @@ def carry(stated: Stated, asked: Fields) -> dict[str, Any]:
     return answers
 
 
+def carry_rows(content: Content, item: ServiceItem) -> dict[str, list[dict[str, Any]]]:
+    """Return the tables of an annex as rows of the groups with the same titles. One that does not fit is left out,
+    because nobody might notice that its last rows are missing."""
+    tables = {table["schema"]["x-title"]["zh-Hans"]: table for table in content.annex}
+    answers = {}
+    for group in item.form.groups:
+        table = tables.get(group.title["zh-Hans"])
+        if table is None or len(table["rows"]) > group.max_rows:
+            continue
+        before = _list_columns(questions_of(table["schema"]["items"]))
+        after = _list_columns(group.columns)
+        rows = (Stated(dict(row), {name: before[name] for name in row}) for row in table["rows"])
+        answers[group.name] = [carry(row, after) for row in rows]
+    return answers
+
+
+def _list_columns(columns: Mapping[str, Question]) -> Fields:
+    return {name: {**column.schema, _ASKED_AS: column.title.get("zh-Hans")} for name, column in columns.items()}
+
+
 def update(stated: Stated, asked: Fields, given: Mapping[str, Any], added: Collection[str] = ()) -> Stated:
     """Return what a successor states. `given` values replace those that they match, and the `added` ones follow if they
     match none. A field keeps its name and title, because other services read it as evidence."""
@@ -97,6 +137,8 @@ def update(stated: Stated, asked: Fields, given: Mapping[str, Any], added: Colle
     matched = match(stated.schemas, {name: field for name, field in asked.items() if name in given})
     for new, old in matched.items():
         values[old] = given[new]
+        if f"{new}_other" not in given:
+            values.pop(f"{old}_other", None)
         kept = (_ASKED_AS, "x-title", "x-identifies", MARK, PUBLIC)
         schemas[old] = asked[new] | {key: schemas[old][key] for key in kept if key in schemas[old]}
     for name in added:
@@ -107,4 +149,4 @@ def update(stated: Stated, asked: Fields, given: Mapping[str, Any], added: Colle
             free += "_"
         values[free] = given[name]
         schemas[free] = asked[name]
-    return Stated(values, schemas)
+    return Stated(values, {name: schemas[name] for name in values})

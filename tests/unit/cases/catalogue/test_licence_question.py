@@ -45,4 +45,4 @@ def test_an_effect_needs_its_situation_and_its_question():
 
 @pytest.mark.parametrize("answer", ["202612290000000025-1", "paper"])
 def test_a_choice_is_never_implausible(answer):
-    assert find_doubts(compile_with({"effect": "ends"}), {"held_licence": answer}) == []
+    assert find_doubts(compile_with({"effect": "ends"}), {"held_licence": answer, "telephone": "13912340987"}) == []

@@ -284,3 +284,37 @@ def test_a_changed_licence_keeps_its_days_and_its_annex(cases_database):
     changed = office.do(get_result, office.approve("change", first))
     assert (changed["valid_from"], changed["valid_until"]) == ("2026-05-01", "2028-02-29")
     assert changed["annex"][0]["rows"][0][0]["value"] == "草鱼"
+
+
+def test_a_renewal_begins_with_the_annex_but_not_with_the_old_last_day(cases_database):
+    asks = {"鱼塘": {"fish": {"title": "品种", "rows": {"kind": "名称"}}, "until": {"title": "使用到", "kind": "date"}}}
+    result = LICENCE | {"fields": ["full_name", "until"], "annex": ["fish.kind"], "validity": {"until": "until"}}
+    family = [
+        service(f"pond-{effect}", result | {"effect": effect}, asks=asks) for effect in ("issues", "replaces", "renews")
+    ]
+    office = Office(cases_database, family)
+    carp, bass = (
+        office.approve("pond-issues", None, fish=[{"kind": kind}], until=LAST_DAY) for kind in ("草鱼", "鲈鱼")
+    )
+    for item, until in (("pond-replaces", LAST_DAY), ("pond-renews", None)):
+        draft = office.do(begin_for_licence, f"{carp}-1", item, ACCOUNT)["draft"]
+        for licence, kind in ((bass, "鲈鱼"), (carp, "草鱼")):
+            form = office.do(save_draft, draft, None, {"held_licence": f"{licence}-1"}, None)["form"]
+            assert ([row["kind"] for row in form["fish"]], form.get("until")) == ([kind], until)
+    renewed = office.do(get_result, office.approve("pond-renews", carp, until="2030-01-01"))
+    assert renewed["valid_until"] == "2030-01-01"
+    assert LAST_DAY not in str(renewed["fields"])
+
+
+@pytest.mark.parametrize(("granted", "stated"), [({}, "20亩"), ({"area": "15亩"}, "15亩")])
+def test_the_office_may_grant_less_than_the_change_asks_for(cases_database, granted, stated):
+    result = LICENCE | {"asks": {"area": "面积", "card": "证号"}}
+    change = service("pond-change", result | {"effect": "replaces"}, asks={"变更": {"q1": "变更后的面积"}})
+    office = Office(cases_database, [service("pond", result | {"effect": "issues"}), change])
+    licence = office.file("pond")
+    office.act(licence, "approve", granted={"area": "12亩", "card": f"{ID_NUMBER}44"})
+    (choice,) = office.do(get_licence_choices, "pond-change")["items"]
+    assert choice["label"]["en"] == f"李桂芳 · 12亩 · issued on 2026-03-02 · {licence}-1"
+    changed = office.file("pond-change", licence, q1="20亩")
+    office.act(changed, "approve", granted=granted)
+    assert office.states(changed)["面积"] == stated
