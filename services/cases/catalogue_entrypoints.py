@@ -23,9 +23,9 @@ from services.cases.documents.applicant_identity import requirement
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared
-from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
+from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import quick_filing, start_page
 from services.cases.item_editing.linking.queries import count_waiting
 from services.cases.item_editing.preview import ItemPreview, get_preview

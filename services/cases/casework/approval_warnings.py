@@ -34,9 +34,9 @@ from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
-from services.cases.documents.licences import approval as licences
 from services.cases.documents.prefilling.store import load_differing
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
+from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change

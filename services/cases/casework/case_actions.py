@@ -37,8 +37,6 @@ from services.cases.documents.declarations import commands as declaration_comman
 from services.cases.documents.declarations import verification
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
-from services.cases.documents.licences import choices as licence_choices
-from services.cases.documents.licences.approval import Approval, require_approval
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.requirements import correction_effects, outstanding_requests
 from services.cases.documents.results import issuance
@@ -47,6 +45,8 @@ from services.cases.documents.results import store as result_store
 from services.cases.documents.results.collection import add_collection
 from services.cases.documents.results.domain import REVOKED
 from services.cases.documents.results.granted_fields import require_granted
+from services.cases.documents.results.licences import choices as licence_choices
+from services.cases.documents.results.licences.approval import Approval, require_approval
 from services.cases.rules import validation
 from services.cases.rules.workflow import (
     action_context,

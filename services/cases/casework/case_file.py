@@ -59,11 +59,11 @@ from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import Declaration
 from services.cases.documents.evidence.queries import evidence_of
 from services.cases.documents.evidence.views import fetched_in
-from services.cases.documents.licences.case_view import add_licence
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.requirements.views import documents_view, resolve_for_case, uploads_by_rule
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
+from services.cases.documents.results.licences.case_view import add_licence
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import actions as workflow_actions
 from services.cases.rules.workflow import (

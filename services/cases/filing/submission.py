@@ -21,11 +21,11 @@ from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.unusable_consents import find_unused
-from services.cases.documents.licences.choices import require_choice
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import from_registries
 from services.cases.documents.requirements.outstanding_requests import waived_in
+from services.cases.documents.results.licences.choices import require_choice
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts

@@ -27,11 +27,11 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
-from services.cases.documents.licences import family
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import store as results
 from services.cases.documents.results.domain import VALID, Result, renewable_from
 from services.cases.documents.results.issuance import IN_THE_MORNING, RENEWAL
+from services.cases.documents.results.licences import family
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case

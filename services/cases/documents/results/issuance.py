@@ -22,8 +22,6 @@ from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
-from services.cases.documents.licences import approval as licences
-from services.cases.documents.licences.approval import Approval
 from services.cases.documents.results import (
     certificate_replacement_rules,
     domain,
@@ -36,6 +34,8 @@ from services.cases.documents.results import (
 )
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.licences import approval as licences
+from services.cases.documents.results.licences.approval import Approval
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import renewal

@@ -24,11 +24,11 @@ from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.second_officer.domain import REOPEN, REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import family
-from services.cases.documents.licences.outdated import list_outdated
 from services.cases.documents.results import domain, holder, official_seals, store
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.licences import family
+from services.cases.documents.results.licences.outdated import list_outdated
 from services.cases.documents.results.photos import shown_photo
 from services.cases.documents.results.rate_limits import ResultKeys, too_many
 from services.cases.documents.results.views import (

@@ -14,9 +14,9 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
-from services.cases.documents.licences import choices
 from services.cases.documents.results.access import require_holder
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import commands, licence_prefill, store
 from services.cases.rules.workflow.states import ENDED
 

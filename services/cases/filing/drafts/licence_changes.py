@@ -18,9 +18,9 @@ from services.cases.catalogue.result_fields import granted_in
 from services.cases.core import access_log, draft_access
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import change_services, choices, family, values
-from services.cases.documents.licences.outdated import Outdated, is_same_value, list_outdated
 from services.cases.documents.results.access import issuer_in, require_holder
+from services.cases.documents.results.licences import change_services, choices, family, values
+from services.cases.documents.results.licences.outdated import Outdated, is_same_value, list_outdated
 from services.cases.filing.drafts import commands, member_answers, store
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.for_licence import begin_for_licence

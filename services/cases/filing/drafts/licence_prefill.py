@@ -11,11 +11,11 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import choices, values
-from services.cases.documents.licences.values import Stated
 from services.cases.documents.prefilling.queries import list_allowed_facts
 from services.cases.documents.results import holder
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.licences import choices, values
+from services.cases.documents.results.licences.values import Stated
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.filing.drafts.domain import Draft

@@ -25,10 +25,10 @@ from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations.domain import described
 from services.cases.documents.evidence import domain, fetchable_documents
 from services.cases.documents.evidence.views import fetched_in
-from services.cases.documents.licences import choices as licence_choices
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import queries as document_queries
 from services.cases.documents.requirements.views import documents_view
+from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import evidence, member_answers, offers, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft

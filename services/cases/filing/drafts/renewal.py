@@ -23,12 +23,12 @@ from services.cases.documents.attachments import private_files
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import CLEAN, documents_of
 from services.cases.documents.attachments.views import to_check_view
-from services.cases.documents.licences import family
 from services.cases.documents.prefilling.form_fill import Answers, fill
 from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.holder import has_beneficiary
+from services.cases.documents.results.licences import family
 from services.cases.documents.results.queries import may_renew
 from services.cases.filing.drafts import for_licence
 from services.cases.filing.drafts import store as draft_store

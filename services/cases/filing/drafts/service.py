@@ -10,7 +10,7 @@ from chassis.domain.case_responses import DocumentsView, SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
-from services.cases.documents.licences import choices as licence_choices
+from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import (
     absent_documents,
     device_handover,

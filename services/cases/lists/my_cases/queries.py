@@ -20,7 +20,7 @@ from services.cases.core.authorization_sql import Scope
 from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, promise_view, time_view
-from services.cases.documents.licences import family
+from services.cases.documents.results.licences import family
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
 from services.cases.lists.my_cases import domain, store, todos

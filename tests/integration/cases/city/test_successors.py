@@ -24,7 +24,7 @@ from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city import commands
 from services.cases.city.edit_context import Editing
-from services.cases.documents.licences import family
+from services.cases.documents.results.licences import family
 from tests.support.cases.city import Replica
 from tests.support.servers.command_line import call_command
 

@@ -15,8 +15,8 @@ from services.cases.casework.case_file import get_case_file, get_version
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.store import has_open
-from services.cases.documents.licences.choices import get_licence_choices
 from services.cases.documents.results.commands import revoke
+from services.cases.documents.results.licences.choices import get_licence_choices
 from services.cases.documents.results.queries import get_certificate, get_result
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application

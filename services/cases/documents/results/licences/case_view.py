@@ -13,8 +13,8 @@ from onehall.contracts.responses.licences import CaseLicence
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import approval, choices
 from services.cases.documents.results.domain import Licence
+from services.cases.documents.results.licences import approval, choices
 from services.cases.documents.results.views import stated_fields
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case

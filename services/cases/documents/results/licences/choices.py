@@ -16,10 +16,10 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import family
-from services.cases.documents.licences.values import Stated
 from services.cases.documents.results import domain, store
 from services.cases.documents.results.domain import Licence
+from services.cases.documents.results.licences import family
+from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case

@@ -19,10 +19,10 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, E
 from services.cases.catalogue.result_fields import PUBLIC, VALID_UNTIL, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.licences import choices, values
-from services.cases.documents.licences.values import Stated
 from services.cases.documents.results import domain, holder, store
 from services.cases.documents.results.domain import Content, Licence, Result
+from services.cases.documents.results.licences import choices, values
+from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.stated_details import update_annex
 from services.cases.rules.workflow.case import Case
 

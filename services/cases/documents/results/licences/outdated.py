@@ -18,10 +18,10 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
-from services.cases.documents.licences import choices, family
-from services.cases.documents.licences.values import Stated
 from services.cases.documents.results import domain, store
 from services.cases.documents.results.domain import Licence
+from services.cases.documents.results.licences import choices, family
+from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import Method, is_same
 
