@@ -200,6 +200,10 @@ def _delivery(e: Editing) -> Iterator[Field]:
     path = ("result", "collection")
     is_electronic = e.get(("result", "electronic")) and e.get(("result", "form")) != "payment"
     usual = "at-approval" if is_electronic or e.get(("result", "delivery")) else "announced"
+    times = options(e, "item-collection.", "announced at-approval none")
+    if "family_type" in e.draft and not e.get(("result", "effect")):
+        usual = ""
+        times = {usual: e.t("families.as-confirmed")} | times
 
     def write_ways(ways: list[str]) -> None:
         e.put(("result", "delivery"), ways or None)
@@ -209,7 +213,6 @@ def _delivery(e: Editing) -> Iterator[Field]:
 
     ways = options(e, "delivered-by.", "download counter post")
     yield field(e, "result.delivery", "checks", options=ways, write=write_ways)
-    times = options(e, "item-collection.", "announced at-approval none")
     yield field(e, "result.collection", "select", options=times, value=e.get(path, usual))
 
 

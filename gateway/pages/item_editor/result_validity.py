@@ -23,6 +23,9 @@ _TITLES: Final = {
 def fields(e: Editing) -> Iterator[Field]:
     choice = _read_choice(e)
     choices = options(e, "item-option.validity-", "unlimited months answers officer")
+    if e.draft.get("family_type") and not e.get(("result", "effect")):
+        # unless the source says something, the family decides whether the officer enters a day
+        choices["unlimited"] = e.t("families.as-confirmed")
     yield field(e, "result.validity", "select", options=choices, value=choice, write=partial(_choose, e))
     if e.get(_MONTHS) is not None:
         yield field(e, "result.valid_months", "number", write=partial(_set_months, e))
