@@ -115,6 +115,14 @@ class Approve(Course):
     name = "approve"
     tasks = ("fetch",)
 
+    def decide(self, journey: Journey) -> None:
+        super().decide(journey)
+        staff = journey.city.staff_api
+        is_unannounced = staff.read(f"/cases/{journey.number}").get("collection") == "unannounced"
+        if is_unannounced and not journey.joint:
+            staff.act(journey.number, "announce_collection")
+            journey.news = "collection.announced"
+
 
 class Refuse(Course):
     name = "refuse"

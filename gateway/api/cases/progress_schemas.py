@@ -25,6 +25,7 @@ class Progress(BaseModel):
     department_name: LanguageText = Field(description="the name of who is competent. Empty if only the code is known")
     status: str
     decision: str | None
+    collection: str | None = Field(default=None, description="whether there is a paper to collect, as in a case")
     submitted_at: datetime
     updated_at: datetime
     due: Due

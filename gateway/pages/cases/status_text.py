@@ -14,7 +14,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import expected_on
 from gateway.web.tasks import read_tasks
-from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED
+from onehall.contracts.collection import NONE, NOTHING_TO_COLLECT, PAYMENT, UNANNOUNCED
 from onehall.contracts.responses.tasks import QUESTION, STEP
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
@@ -122,6 +122,8 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     kinds = [task["kind"] for task in read_tasks(progress)]
     if STEP in kinds:
         status = "awaits_applicant"
+    if status == "approved" and progress.get("collection") in NOTHING_TO_COLLECT:
+        status = "only_approved"
     name = translate.pick(progress.get("department_name"))
     department = translate("stands.the", name=name) if name else translate.word("department", progress["department"])
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)

@@ -45,6 +45,7 @@ def progress_view(
         "department_name": _department_name(catalogue, case, item),
         "status": case.status,
         "decision": case.decision,
+        **({"collection": case.collection} if case.collection else {}),
         "submitted_at": time_view(case.submitted_at),
         "updated_at": time_view(updated_at),
         "due": promised,

@@ -197,7 +197,8 @@ def _papers_returned(context: ActionContext, moved: Case) -> dict[str, Any]:
 
 
 def _announced(context: ActionContext, moved: Case) -> dict[str, Any]:
-    return {"collection": READY}
+    # whoever had to be phoned about the decision will not get this message either
+    return {"collection": READY, "call_task": call_tasks.OPEN if moved.call_task else None}
 
 
 def _delivered(context: ActionContext, moved: Case) -> dict[str, Any]:

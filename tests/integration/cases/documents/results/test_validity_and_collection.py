@@ -10,6 +10,7 @@ from gateway.certificates.template_context import template_data
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted
+from services.cases.casework.applicant_contact.commands import record_call, update_call_task
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.results import commands, queries
@@ -120,12 +121,23 @@ def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     with pytest.raises(NotPermitted):
         permit.act("announce_collection", permit.actor)
     assert 'value="announce_collection"' in permit.page(permit.dan).text
+    assert "结果已经办好" not in permit.page(permit.dan).text
     permit.act("announce_collection")
+    assert "结果已经办好" in permit.page(permit.dan).text
     assert permit.to_fetch() == [permit.number]
     assert "纸质《居民身份证》已经可以领取" in permit.page(permit.actor).text
     assert permit.printed() == before
     with pytest.raises(ActionNotAllowed):
         permit.act("announce_collection")
+
+
+def test_whoever_was_phoned_about_the_decision_is_phoned_again(cases_database):
+    permit = Permit(cases_database, {"collection": "announced"})
+    permit.act("approve")
+    permit.do(update_call_task, permit.dan, permit.number, "decision", is_needed=True)
+    permit.do(record_call, permit.dan, permit.number, "informed", "已告知", about="decision")
+    permit.act("announce_collection")
+    assert permit.do("get_case_file", permit.dan, permit.number)["call"]["about"] == "decision"
 
 
 @pytest.mark.parametrize(

@@ -108,7 +108,7 @@ def test_announced_deadline_is_a_working_day() -> None:
             {"status": "correction_requested", "answer_by": "2027-01-04"},
             CORRECTION_TEXT,
         ),
-        ({"status": "closed", "decision": "approved"}, "The application has been approved."),
+        ({"status": "closed", "decision": "approved"}, "The application is approved, and the result is ready."),
     ],
 )
 def test_callers_hear_who_does_what_by_when_and_nothing_about_the_applicant(case: dict[str, Any], words: str) -> None:
