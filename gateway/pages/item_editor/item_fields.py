@@ -85,7 +85,7 @@ def answers(e: Editing, kind: str = "") -> dict[str, str]:
 
 def columns(e: Editing) -> dict[str, str]:
     """Return the titles of all columns of rows, by `group.column`."""
-    found = {}
+    found: dict[str, str] = {}
     for section in e.get(("asks",), ()):
         for code, group in conditions.questions_at(e, ("asks", section)).items():
             for name, column in conditions.questions_at(e, ("asks", section, code, "rows")).items():

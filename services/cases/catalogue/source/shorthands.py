@@ -29,7 +29,7 @@ def expand(written: Mapping[str, Any]) -> Questions:
     questions: Questions = {}
     for name, each in written.items():
         if name != "if":
-            question = {"title": each} if isinstance(each, str) else each
+            question: dict[str, Any] = {"title": each} if isinstance(each, str) else each
             shared = {"if": _both(written["if"], question.get("if", {}))} if "if" in written else {}
             questions |= _fields_of(name, question | shared)
     return questions
