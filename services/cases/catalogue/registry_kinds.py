@@ -34,7 +34,7 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
     if document_kind in all_kinds():
         return all_kinds()[document_kind]
     issuer = catalogue.issuer_of(document_kind)
-    # an item of an earlier release may have a result with the code of a type, and a register that knows its fields
+    # an item of release 0.5 may have a result with the code of a type, and a register that knows its fields
     if is_single(document_kind) and (issuer is None or catalogue.family_of(document_kind)):
         keys = dict.fromkeys(sorted(list_holder_keys(document_kind)), _KEY)
         required = ("certificate_number", "holder_name", "issued_by")
