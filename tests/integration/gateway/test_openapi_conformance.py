@@ -17,9 +17,10 @@ import pytest
 from chassis.db.database import Database
 from onehall.contracts.actors import WORK_SCOPE
 from onehall.contracts.evidence import ANSWER_SCOPE
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.transaction import Transaction
-from services.cases.documents.evidence_sources import agreement_commands
+from services.cases.documents.evidence_sources import agreement_commands, type_sources
 from services.cases.documents.evidence_sources.agreements import Terms
 from tests.support.cases.step_rules import item_with
 from tests.support.checks.openapi_conformance import Description
@@ -99,12 +100,25 @@ def fill_in_drafts(hall: Hall) -> None:
         citizen.ask("PATCH", draft, {"If-Match": "*"}, json={"changes": form})
         for path in ("/drafts", draft, f"{draft}/documents"):
             citizen.get(path)
-        citizen.ask("PATCH", f"{draft}/documents", json={"absent": {}})
+        citizen.send("PATCH", f"{draft}/documents", json={"absent": {}}).raise_for_status()
         citizen.post(f"{draft}/renewal")
         for each in citizen.get(f"{draft}/documents")["asked"]:
             if "pdf" in each["types"]:
                 citizen.hand_in(draft, each["code"])
         citizen.ask("POST", f"{draft}/submission")
+
+
+def choose_a_linked_document(hall: Hall) -> None:
+    card = {"code": "card", "name": {"zh-Hans": "社保卡"}, "required": True, "source": "applicant"}
+    card |= {"holder": "applicant", "proofs": ["social-security-card"]}
+    item = ServiceItem(shipped().get("elderly-card").description | {"documents": [card]})
+    provider = type_sources.Provider("social-security-card", "civil-affairs", is_department=True, is_register=False)
+    draft = hall.citizen.post("/drafts", item="elderly-card")["id"]
+    with (
+        patch.object(Transaction, "item", return_value=item),
+        patch.object(type_sources, "list_providers", return_value=[provider]),
+    ):
+        assert hall.citizen.post(f"/drafts/{draft}/evidence", documents={"card": None})["fetched"] == ["card"]
 
 
 def record_an_inspection(hall: Hall) -> None:
@@ -215,6 +229,7 @@ def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
     for story in (search_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
         story(hall)
     record_an_inspection(hall)
+    choose_a_linked_document(hall)
     assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
 
 

@@ -27,6 +27,7 @@ from services.cases.item_editing.linking import commands as linking
 from tests.support.cases.city import Replica
 from tests.support.cases.registries import CATALOGUE, serving
 from tests.support.cases.transactions import transaction
+from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.gateway.item_editing import PageForm, staff_client
@@ -50,6 +51,7 @@ def guide(code, *materials, **more):
 
 GUIDES = [
     guide("aid", "户口簿", "社会保障卡"),
+    guide("club", "统一社会信用代码证书", "申请人社保卡"),
     guide("card", "社保卡"),
     guide("others", "配偶户口簿", "申请人身份证", "申请人学历证书"),
     guide("mine", result=LICENCE),
@@ -215,6 +217,20 @@ def test_nothing_is_fetched_for_another_holder_or_by_a_typed_number(city):
             applicant.choose({"m-0": None})
         with pytest.raises(InvalidInput, match="/documents/m-0"):
             applicant.file(consents=["m-0"])
+
+
+def test_a_company_is_found_by_its_code_and_gets_nothing_of_its_member(city):
+    kinds = ("--kind=cn-credit-code-certificate", "--kind=social-security-card")
+    assert city.run("add", "library", "--library", "--owner=province", f"--url={city.url}", *kinds) == 0
+    club = Applicant(city, "club")
+    company = Actor(f"company:{uuid.uuid4()}", "web", scopes=("cases",), act=club.subject, acr=2)
+    club.call = partial(city.replica.call, actor=company)
+    club.account["company"] = {"name": "棋社", "credit_code": new_credit_code()}
+    club.draft = club.call("save_draft", str(uuid.uuid4()), "club", club.form, 0)["id"]
+    club.choose({"m-0": None})
+    city.ask_library()
+    (offer,) = club.documents()["offers"]
+    assert offer["evidence"]["fields"]["holder_name"] == "示例单位"
 
 
 def test_a_withdrawal_or_an_upload_drops_what_was_fetched(city):

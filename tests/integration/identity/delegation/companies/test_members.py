@@ -288,6 +288,7 @@ def test_forms_get_the_facts_of_the_company_and_only_of_the_member_who_acts(driv
     actors = [Actor(company, channel, channel, act=handler.account.subject, acr=3) for channel in ("web", "hall")]
     online, at_counter, personal = run(driver, None, prefill_facts.list_known_facts, [*actors, handler.actor])
     agent = {"name": personal["name"], "verification": personal["verification"]}
+    assert online.pop("company_verification")["method"] == "counter"
     assert online == personal | {"company": at_counter["company"], "agent": agent}
     assert (online["company"]["name"], online["company"]["representative"]) == (NAME, "唐老板")
     assert (at_counter["name"], at_counter["documents"]) == ("", [])
