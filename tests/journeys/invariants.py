@@ -295,7 +295,15 @@ def pages_show_the_tasks(journey: Journey) -> None:
         record("closing", any(journey.number in url for url in closing.links), closing)
     if journey.combination.channel.name == "partner":
         (case,) = journey.city.partner_api.read("/cases", reference=journey.reference)["items"]
-        record("partner", case["tasks"], case)
+        record("partner", _requests_in(journey, case), case)
+
+
+def _requests_in(journey: Journey, case: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the tasks besides the visit, which is due from the acceptance on."""
+    requests = [task for task in case["tasks"] if task["kind"] != "step"]
+    is_due = journey.combination.service.needs_visit and case["status"] == "accepted"
+    journey.record("tasks.visit", (requests != case["tasks"]) == is_due, case)
+    return requests
 
 
 def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object, object], None]) -> None:
@@ -316,7 +324,7 @@ def _check_channel(journey: Journey, pages: Pages, record: Callable[[str, object
         journey.record("access.progress-link", not code, "a company's case has a progress code")
     elif journey.responder.person is journey.applicant and pages.shows_progress_code:
         progress = journey.city.staff_api.read(f"/progress/{journey.number}", code=code[1] if code else "")
-        record("progress", progress["tasks"], progress)
+        record("progress", _requests_in(journey, progress), progress)
     if journey.joint:
         bundle = browser.open(f"{pages.base}/joint/{journey.joint}")
         record("bundle", translate("joint.asked-of-you") in bundle.text, bundle)

@@ -33,8 +33,8 @@ class CheckedList:
     @cached_property
     def worded(self) -> list[WordedDifference]:
         # imported here, because the other commands would wait for the pages' texts
-        from gateway.exports.import_differences import describe_difference
         from gateway.i18n import CATALOGUES
+        from gateway.pages.city.import_differences import describe_difference
 
         translate = CATALOGUES[current_language()]
         names = {code: kind.name for code, kind in self.plan.links.types.items()}

@@ -8,13 +8,13 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.exports.import_differences import write_workbook
 from gateway.files import list_upload
 from gateway.files.download_names import attachment
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
+from gateway.pages.city.import_differences import write_workbook
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved

@@ -182,7 +182,7 @@ def test_an_operator_uploads_a_list_and_its_blanks(base):
     guides = "实施编码,事项名称,行政区划代码\nTEST-BEEHIVE,蜂箱登记,511602\n".encode()
     with browsing(base, "operator") as operator:
         broken = operator.post("/operator/imports", files={"files": ("list.xlsx", b"PK\x03\x04")})
-        assert translate("guide-import.unreadable") in text_of(broken)
+        assert translate("guide-import.unreadable") in broken.text
         sent = operator.post("/operator/imports", data={"department": "民政局"}, files={"files": ("list.csv", guides)})
         wait_until("the list is checked", lambda: "Refresh" not in operator.get(sent.url).headers)
         preview = text_of(operator.get(sent.url))
