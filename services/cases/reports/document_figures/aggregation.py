@@ -6,6 +6,7 @@ All rows of a case are replaced each time. So a replay counts nothing twice, and
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Final
 
 from chassis.domain.working_days import day_of
@@ -50,7 +51,11 @@ def _list_documents(tx: Transaction, numbers: Sequence[str]) -> Iterator[Counted
         for code in waived_in(case, item.description):
             arrivals[number, code].add(Outcome.SPARED)
         month = day_of(decided_at[number]).replace(day=1)
-        for asked in item.form.documents_for(forms[number]):
+        to_hand_in = {asked.code for asked in item.form.documents_for(forms[number])}
+        # a held licence that the applicant has chosen replaces its material
+        for asked in replace(item.form, licence_type=None).documents_for(forms[number]):
+            if asked.code not in to_hand_in:
+                arrivals[number, asked.code].add(Outcome.SPARED)
             if asked.document.is_required:
                 outcome = next((known for known in Outcome if known in arrivals[number, asked.code]), Outcome.UNKNOWN)
                 yield CountedDocument(number, month, case.department, case.region, case.item, asked.code, outcome)

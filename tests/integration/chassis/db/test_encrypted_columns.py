@@ -243,6 +243,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
             ),
             {"id": file, "name": name, "now": NOW},
         )
+        absent = {"id": file, "draft": draft.id, "reason": name}
+        session.execute(text("INSERT INTO absent_documents VALUES (:id, :draft, NULL, 'd', :reason)"), absent)
         result = str(uuid.uuid4())
         content = cipher_for(encryption.RESULTS, COOKIE_KEY).encrypt(b"{}", result.encode())
         session.execute(
