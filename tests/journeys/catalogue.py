@@ -114,12 +114,22 @@ def _permit(code: str, name: str, edition: int, questions: dict[str, Any], **key
 def _sign_permit(code: str, edition: int) -> dict[str, Any]:
     questions = {"premises": "招牌所在地址", "post_to": {"title": "邮寄地址", "known": "postal-address"}}
     inspection = {"name": "现场核查", "code": INSPECTION, "asks": {"passed": {"title": "是否合格", "kind": "yes-no"}}}
+    inspection["not_passed"] = {"if": {"passed": False}}
+    # No story can approve a case that enters this step, so each shows that it is skipped.
+    questions["floor"] = {"title": "所在楼层", "kind": "number", "optional": True}
+    appraisal = {"name": "安全鉴定", "if": {"floor": {"from": 900}}}
     # It may be renewed for longer than it is valid, and so at once.
     validity = {"valid_months": 1, "renewable_days_before_end": 60}
     result = {"name": "招牌许可证", "form": "certificate", "electronic": True, **validity}
     documents = {ID_CARD: {"name": "身份证", "proofs": ["resident-identity-card"]}}
     return _permit(
-        code, "户外招牌设置许可", edition, questions, documents=documents, steps=[inspection, "审批"], result=result
+        code,
+        "户外招牌设置许可",
+        edition,
+        questions,
+        documents=documents,
+        steps=[inspection, appraisal, "审批"],
+        result=result,
     )
 
 

@@ -15,7 +15,7 @@ from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
-from onehall.contracts.events import AccountRegistered
+from onehall.contracts.events import AccountRegistered, StaffAppointed
 from services.identity.core import password_hashing, password_rules, store
 from services.identity.core.accounts.domain import Account, normalize_username, require_valid_account
 from services.identity.core.identifiers import store as persons
@@ -51,6 +51,16 @@ def register_account(
         if confirm is not None:
             confirm(tx, account.subject)
         outbox.add(tx.session, AccountRegistered(account.subject), sequence=1, actor=SYSTEM)
+        if "officer" in account.roles and account.department:
+            # `cases` must know that a department has an officer before they first sign in
+            post = StaffAppointed(
+                notice=str(uuid.uuid4()),
+                account=account.subject,
+                roles=" ".join(account.roles),
+                department=account.department,
+                hall=account.hall or "-",
+            )
+            outbox.add_alone(tx.session, [post], SYSTEM)
     return account
 
 

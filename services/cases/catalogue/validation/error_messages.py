@@ -344,9 +344,9 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "the service has a fee, but no step in which the applicant pays (by: applicant)",
     ),
     "step-unstaffed": (
-        "办理“{step}”的部门在本区划没有审批人员。请换一个部门，或者请运维人员先添加人员",
-        "辦理「{step}」的部門在本區劃沒有審批人員。請換一個部門，或者請運維人員先添加人員",
-        "the department of “{step}” has no officer for this region; choose another, or ask the operators to add one",
+        "办理“{step}”的部门在本区划没有审批人员。请运维人员添加；已有账号的，请本人先登录一次",
+        "辦理「{step}」的部門在本區劃沒有審批人員。請運維人員添加；已有帳號的，請本人先登錄一次",
+        "the department of “{step}” has no officer for this region; have one added, or ask them to sign in once",
     ),
     "region-in-bundle": (
         "“{bundle}”还包含要移除的区县的事项，请先修改它",
@@ -354,8 +354,8 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "“{bundle}” still includes the service of the removed district; change that first",
     ),
     "scheduled-overlap": (
-        "定于 {day} 发布的修改也改了这里，以后发布的那一次为准",
-        "定於 {day} 發佈的修改也改了這裏，以後發佈的那一次為準",
+        "定于 {day} 发布的修改也改了这里，以较晚发布的为准",
+        "定於 {day} 發佈的修改也改了這裏，以較晚發佈的為準",
         "the change for {day} also sets this; whichever is published later wins",
     ),
     "scheduled-broken": (

@@ -10,7 +10,7 @@ from typing import Any, Final
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.collection import READY
-from onehall.contracts.events import StepChanged
+from onehall.contracts.events import CaseEvent, StepChanged
 from services.cases.rules.workflow import (
     call_tasks,
     deadlines,
@@ -70,7 +70,7 @@ def move_to_step(context: ActionContext, step: Step) -> Change:
     if context.procedure.has_step_rules and (step.another_officer or context.procedure.waits(step)):
         fields["barred_officer"] = step_returns.find_previous_officer(context, step)
     moved = replace(case, updated_at=context.at, **fields)
-    event_types = (StepChanged, *step_returns.list_handover_events(case, moved))
+    event_types: tuple[type[CaseEvent], ...] = (StepChanged, *step_returns.list_handover_events(case, moved))
     clock = deadlines.followed(case, moved, context.procedure, context.calendar, context.at)
     moved = replace(moved, sequence=case.sequence + len(event_types), **clock)
     events = tuple(case.event(event, **facts_of(event, context, moved)) for event in event_types)

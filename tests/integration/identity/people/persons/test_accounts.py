@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import uuid
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -433,3 +434,12 @@ def test_what_has_ended_is_removed_and_what_lives_stays(driver):
         families = transaction.execute(select(tables.token_families.c.id)).scalars().all()
         assert set(families) == set(transaction.execute(with_refresh).scalars())
     assert driver.refresh("app", kept["refresh_token"]).status == 200
+
+
+def test_other_services_learn_of_an_account_that_begins_as_an_officer(driver):
+    account = Account("", f"officer-{uuid.uuid4().hex[:8]}", "赵敏", roles=("officer",), department="parks")
+    subject = account_creation.register_account(driver.as_call(), account, Particulars(), PASSWORD).subject
+    query = "SELECT body::json->'data' FROM outbox WHERE routing_key LIKE 'staff.appointed%' AND strpos(body, :s) > 0"
+    with driver.as_call().transaction() as tx:
+        post = tx.session.execute(text(query), {"s": subject}).scalar_one()
+    assert (post["roles"], post["department"]) == ("officer", "parks")
