@@ -98,6 +98,7 @@ KEY_PREFIXES = (
     "bulletin-kind.", "bulletin-status.", "bulletin.links-", "bulletins-staff.",
     "bulletin-site.", "bulletin-posts.",
     "result-status.", "revocation.", "result.opening-", "result.see-", "verify.is-",
+    "licence-effect.", "licence-outcome.",
     "result.seal-", "seal-fault.",
     "message-", "message.ask-", "message.choose-", "message.solved-",
     "by.", "topic.", "topic-hint.", "digest.", "public-figures.",
