@@ -121,7 +121,7 @@ from gateway.pages.item_editor import basic_details as item_service
 from gateway.pages.item_editor import bundle_agreement as item_agreement
 from gateway.pages.item_editor import bundle_parts as item_parts
 from gateway.pages.item_editor import documents as item_documents
-from gateway.pages.item_editor import new_item, source_file
+from gateway.pages.item_editor import guide_import, new_item, source_file
 from gateway.pages.item_editor import preview as item_preview
 from gateway.pages.item_editor import procedure as item_procedure
 from gateway.pages.item_editor import questions as item_questions
@@ -301,6 +301,7 @@ _add(xlsx_exports.router)
 _add(phone_upload.router)
 _add(blank_forms.router)
 _add(bulk_blank_forms.router)
+_add(guide_import.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 for page_router in CITY:

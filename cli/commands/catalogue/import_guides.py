@@ -103,7 +103,7 @@ def import_list(
 def _write_changes(path: Path, checked: CheckedList) -> None:
     # imported here, because the other commands would wait for the pages' texts
     from gateway.i18n import CATALOGUES
-    from gateway.pages.city.import_differences import write_workbook
+    from gateway.pages.item_editor.import_differences import write_workbook
 
     try:
         path.write_bytes(asyncio.run(write_workbook(checked.worded, CATALOGUES[current_language()])))

@@ -34,7 +34,7 @@ class CheckedList:
     def worded(self) -> list[WordedDifference]:
         # imported here, because the other commands would wait for the pages' texts
         from gateway.i18n import CATALOGUES
-        from gateway.pages.city.import_differences import describe_difference
+        from gateway.pages.item_editor.import_differences import describe_difference
 
         translate = CATALOGUES[current_language()]
         names = {code: kind.name for code, kind in self.plan.links.types.items()}

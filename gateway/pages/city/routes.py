@@ -2,12 +2,11 @@
 
 from typing import Final
 
-from gateway.pages.city import checklist, entries, first_operator, guide_import, overview, queue_setup, workbook
+from gateway.pages.city import checklist, entries, first_operator, overview, queue_setup, workbook
 
 ROUTERS: Final = (
     checklist.router,
     first_operator.router,
-    guide_import.router,
     overview.router,
     workbook.router,
     queue_setup.router,

@@ -14,7 +14,7 @@ from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
-from gateway.pages.city.import_differences import write_workbook
+from gateway.pages.item_editor.import_differences import write_workbook
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
@@ -108,14 +108,16 @@ async def _receive(posted: FileForm) -> dict[str, bytes]:
 
 
 def _render_form(page: Page, typed: FormData, fault: str = "") -> Response:
-    return page.render("city/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault)
+    return page.render(
+        "item_editor/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault
+    )
 
 
 async def _render_import(page: Page, upload: str, offset: int, fault: str = "") -> Response:
     found = await page.call(cases.get_guide_import, upload, offset, _PAGE_SIZE)
     is_running = found["status"] in ("checking", "saving")
     return page.render(
-        "city/import.html",
+        "item_editor/import.html",
         409 if fault else 200,
         headers={"Refresh": "2"} if is_running else None,
         found=found,
