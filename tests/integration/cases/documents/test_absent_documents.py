@@ -6,7 +6,6 @@ import uuid
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
@@ -194,11 +193,13 @@ def test_circles_and_dead_ends_are_published_and_reported(city):
     assert city.call(OFFICER, "get_document_report")["circles"] == []
 
 
-def test_an_import_during_an_upgrade_leaves_the_new_key_to_the_next_one(city, monkeypatch):
+def test_an_import_during_an_upgrade_leaves_the_new_key_to_the_next_one(city):
     guides = read_guides("card,社保卡挂失,社会保障卡,")
-    with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda _, release: release != "0.6.0")
+    city.execute("DELETE FROM finished_releases")
+    try:
         city.publish(guides)
+    finally:
+        city.execute("INSERT INTO finished_releases (version) VALUES ('0.6.0')")
     assert "may_be_absent" not in city.call(ANN, "get_item", "card")["documents"][0]
     city.publish(guides)
     assert city.file_without("card")
