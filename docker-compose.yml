@@ -395,6 +395,8 @@ services:
   cases:
     <<: *backend
     command: [services.cases]
+    # it imports an uploaded list of services in a second process
+    mem_limit: 1536m
     environment:
       <<: [*environment, *rpc, *cases-keys, *webhook-keys, *cases-database]
       AMQP_URI: amqp://cases:${ONEHALL_CASES_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/

@@ -38,7 +38,8 @@ PICTURE = 1.0
 SCANNER = 4.0
 """How many gigabytes ClamAV needs with its signatures."""
 
-PROCESS_LIMIT, GATEWAY_LIMIT = 512, 1536
+PROCESS_LIMIT = 512
+LARGE_LIMIT = 1536
 """How many mebibytes a replica may use, with Compose and in the Kubernetes base. A larger city needs more replicas, not
 larger ones."""
 
@@ -256,7 +257,7 @@ def _limits(found: Size, mega: str, giga: str) -> Iterator[str]:
     """Yield the limits, with the units that Compose or Kubernetes has for memory."""
     database, broker = (f"{_up(found.memory[name])}{giga}" for name in SERVERS)
     yield "  limits of memory, for each replica (cores have none):"
-    yield f"    gateway {GATEWAY_LIMIT}{mega}, other processes {PROCESS_LIMIT}{mega}: these are set already"
+    yield f"    cases and gateway {LARGE_LIMIT}{mega}, other processes {PROCESS_LIMIT}{mega}: these are set already"
     yield f"    PostgreSQL {database}, RabbitMQ {broker}, ClamAV {_up(SCANNER)}{giga}"
 
 

@@ -133,13 +133,13 @@ def test_bottleneck_that_replicas_cannot_fix_is_reported(filings: str, is_too_sl
 
 def test_the_limits_for_kubernetes_are_those_of_the_base() -> None:
     output = CliRunner().invoke(command.size, ["--people", "3000000"]).output
-    ((gateway, others),) = re.findall(r"gateway (\d+Mi), other processes (\d+Mi)", output)
+    ((large, others),) = re.findall(r"cases and gateway (\d+Mi), other processes (\d+Mi)", output)
     limits = {
         each["metadata"]["name"]: kustomize.containers(each)[0]["resources"]["limits"]
         for each in kustomize.render(Path("deploy/k8s/base"))
         if each["kind"] == "Deployment" and each["metadata"]["name"] in PROCESSES
     }
-    assert limits == {name: {"memory": gateway if name == "gateway" else others} for name in PROCESSES}
+    assert limits == {name: {"memory": large if name in ("cases", "gateway") else others} for name in PROCESSES}
     database = math.ceil(compute(3_000_000, Use(), COSTS).memory["database"])
     assert f"PostgreSQL {database}Gi, RabbitMQ 4Gi, ClamAV 4Gi" in output
 
@@ -150,6 +150,7 @@ def test_compose_gives_each_part_the_memory_that_is_counted(people: str, broker:
     limits = {name: each["mem_limit"] for name, each in read_shipped(Path("docker-compose.yml"))["services"].items()}
     assert f"ONEHALL_RABBITMQ_MEMORY={broker} in .env" in output
     assert limits["rabbitmq"] == "${ONEHALL_RABBITMQ_MEMORY:-1g}"
-    (others,) = {limits[name] for name in PROCESSES - {"gateway"}}
-    assert f"gateway {limits['gateway']}, other processes {others}:" in output
+    (others,) = {limits[name] for name in PROCESSES - {"cases", "gateway"}}
+    (large,) = {limits["cases"], limits["gateway"]}
+    assert f"cases and gateway {large}, other processes {others}:" in output
     assert f"RabbitMQ {broker}, ClamAV {limits['clamav']}" in output
