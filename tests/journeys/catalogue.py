@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 from tests.journeys.browser import Api
-from tests.journeys.city import DEPARTMENT, LINKED_MATERIALS, PARTNER, REGION, City
+from tests.journeys.city import DEPARTMENT, LINKED_MATERIALS, PARTNER, REGION, TOWNSHIP, City
 from tests.journeys.model import Agent, Company, Journey
 from tests.journeys.value import Value
 from tests.support.servers.processes import wait_until
@@ -39,6 +39,7 @@ class Item:
 class Service(Value):
     documents: tuple[str, ...] = ()
     """Those that the answers call for, if these are not all."""
+    region = REGION
     needs_visit = False
     lacks_documents = False
     asks_for_company = names_the_person = True
@@ -166,7 +167,7 @@ class Imported(Service):
         header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
         limits = f"20个工作日,{6 - edition}个工作日"
         materials = "；".join(("锅炉合格证", *self.linked))
-        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{REGION},自然人、企业法人,{limits},{materials}"
+        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{self.region},自然人、企业法人,{limits},{materials}"
         if self.needs_visit:
             header = f"到办事现场次数,办理地点,{header}"
             guide = "\n".join(f"1,{VISIT_PLACE},{row}" for row in guide.splitlines())
@@ -182,6 +183,14 @@ class InPerson(Imported):
     name = "inperson"
     linked = ()
     needs_visit = True
+
+
+class Township(Imported):
+    """A township's guide. The county's officer decides its cases, and the next township's sees none."""
+
+    name = "township"
+    linked = ()
+    region = TOWNSHIP
 
 
 class Lacking(Imported):
@@ -233,4 +242,4 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), Lacking(), InPerson(), Template(), Bundle())
+SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Template(), Bundle())

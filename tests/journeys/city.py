@@ -46,6 +46,8 @@ T = TypeVar("T")
 REGION = "330102"
 DEPARTMENT = "market-regulation"
 HALL = "linjiang"
+TOWNSHIP = "330102001"
+NEIGHBOUR_HALL = "xihe"
 PARTNER = "yunchuan-bank"
 PASSWORD = "qing shan lv shui 88"
 SECRET = "the secret of every client of the journeys"
@@ -75,7 +77,9 @@ def found_city(platform: Platform, folder: Path) -> None:
     with closing(City(platform, folder)) as city:
         offices = [["部门名称", "所在区划", "部门代码"], ["市场监督管理局", "临江区", DEPARTMENT]]
         halls = [["大厅名称", "所在区划", "大厅代码"], ["临江区政务服务中心", "临江区", HALL]]
-        (folder / "city.xlsx").write_bytes(workbook(区划=SHEETS["区划"], 部门=offices, 大厅=halls))
+        halls.append(["西河镇便民服务中心", "西河镇", NEIGHBOUR_HALL])
+        regions = [*SHEETS["区划"], ["东山镇", TOWNSHIP], ["西河镇", "330102002"]]
+        (folder / "city.xlsx").write_bytes(workbook(区划=regions, 部门=offices, 大厅=halls))
         city.run("city", "import", str(folder / "city.xlsx"), "--yes")
 
         city.link_materials()
@@ -89,6 +93,7 @@ def found_city(platform: Platform, folder: Path) -> None:
 
         for person in (city.officer, city.clerk, city.stranger):
             city.register(person)
+        city.register(city.neighbour, hall=NEIGHBOUR_HALL)
         operator = Browser(city.site)
         account = {"name": "王丽", "username": "wang.li", "password": PASSWORD, "again": PASSWORD}
         operator.post(str(platform.first_operator_link), account).require_ok()
@@ -115,6 +120,8 @@ class City:
         self._desks: set[Person] = set()
         self.clerk = Person.new(username="lin.tao", role="clerk")
         self.stranger = Person.new(username="lu.ren")
+        self.neighbour = Person.new(username="he.xi", role="officer")
+        """An officer of the same department, in the township beside `TOWNSHIP`."""
         self.items: dict[object, Any] = {}
         """The items that journeys share, by their value of the dimension `service`."""
         self._identity = Database(self.environment["ONEHALL_IDENTITY_DATABASE_URL"], 1)
@@ -146,7 +153,7 @@ class City:
 
     # People and companies
 
-    def register(self, person: Person, department: str = DEPARTMENT) -> None:
+    def register(self, person: Person, department: str = DEPARTMENT, hall: str = HALL) -> None:
         """Open an account with which the person signs in. Its phone number and email address are confirmed."""
 
         def confirm(tx: Transaction, subject: str) -> None:
@@ -158,7 +165,7 @@ class City:
 
         workplace: dict[str, Any] = {}
         if person.role:
-            workplace = {"roles": (person.role,), "department": department, "hall": HALL}
+            workplace = {"roles": (person.role,), "department": department, "hall": hall}
         account = Account("", person.username, person.name, **workplace)
         stated = Particulars(id_number=person.id_number)
         call = self.call(datetime.now(UTC))

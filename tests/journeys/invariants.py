@@ -15,7 +15,7 @@ from onehall.contracts import topology
 from tests.journeys.browser import Browser, DeadEnd, Page, translate
 from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.channels import COUNTER, WEB, Pages
-from tests.journeys.city import City
+from tests.journeys.city import TOWNSHIP, City
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
 from tests.support.checks.sent_mails import mails
 
@@ -176,6 +176,8 @@ def nobody_else_has_access(journey: Journey) -> None:
             journey.record("access.leaver-token", False, "the leaver gets a new token")
     if journey.conflicted:
         others["conflict"] = journey.conflicted
+    if journey.combination.service.region == TOWNSHIP:
+        others["neighbour"] = city.neighbour
     for role, person in others.items():
         api = city.own_api(person)
         opened = [path for path in _paths(journey) if api.get(path).status_code not in (403, 404)]
