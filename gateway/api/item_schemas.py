@@ -105,7 +105,9 @@ class ItemStep(BaseModel):
     another_officer: bool | None = Field(
         default=None, description="who has ended the previous step cannot end this one"
     )
-    only_if: dict[str, list[Any]] | None = Field(default=None, description="cases with other answers skip this step")
+    only_if: dict[str, list[str | int | bool]] | None = Field(
+        default=None, description="cases with other answers skip this step"
+    )
     only_within: dict[str, dict[str, str]] | None = Field(default=None, description="the same for ranges")
     only_any: list[dict[str, Any]] | None = Field(default=None, description="as for a document")
     not_passed: dict[str, Any] | None = Field(

@@ -177,7 +177,7 @@ class ItemStep(TypedDict):
     """the fewest days for this step, in the item's unit"""
     another_officer: NotRequired[bool | None]
     """who has ended the previous step cannot end this one"""
-    only_if: NotRequired[dict[str, list[Any]] | None]
+    only_if: NotRequired[dict[str, list[str | int | bool]] | None]
     """cases with other answers skip this step"""
     only_within: NotRequired[dict[str, dict[str, str]] | None]
     """the same for ranges"""

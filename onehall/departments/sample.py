@@ -53,6 +53,7 @@ NEED_REASON = (
     "refuse",
     "accept_and_refuse",
     "delegate",
+    "take_back",
     "transfer",
     "return_papers",
     "return_to_step",

@@ -33,9 +33,9 @@ CONTROLS: Final = _names("""
 """The fields and buttons that are posted together with answers."""
 
 IDS: Final = _names("""
-    answer application asked begun camera choice consent consents content correction declarations declare declaring
-    device document documents fetchable file hindrance hindrances idle kept own papers part photo proposals question
-    register remind repeats reply send told unsent
+    absent answer application asked begun camera choice consent consents content correction declarations declare
+    declaring device document documents fetchable file hindrance hindrances idle kept own papers part photo proposals
+    question register remind repeats reply send told unsent
 """)
 """The ids on pages with questions. `part` is here because its second choice would have the id `part-2`."""
 

@@ -25,7 +25,9 @@ def compiled(source):
 def lifted(description):
     source = lift(description)
     assert digest(compiled(source)) == digest(description)
-    assert problems_of(source) == []
+    # a warning: this premium is paid after the decision, so no step asks for it
+    expected = [["fee"]] if description["code"] == "newborn-insurance" else []
+    assert [problem["keys"] for problem in problems_of(source)] == expected
     return source
 
 

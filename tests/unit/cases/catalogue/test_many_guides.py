@@ -44,7 +44,7 @@ def test_guides_change_an_everyday_search_only_to_the_citys_own_service():
     groups = yaml.safe_load((ROOT / "tests/unit/cases/catalogue/everyday_queries.yaml").read_text(encoding="utf-8"))
     typed = {each["typed"] for group in ("issue", "before", "after", "last") for each in groups[group]}
     changed = {q: first(BOTH, q) for q in typed - {*groups["not_found"]} if first(BOTH, q) != first(DEMO, q)}
-    assert changed == {"残疾证怎么办理": "残疾人证新办"}
+    assert changed == {"残疾证怎么办理": "残疾人证新办", "医药费抱销": "门诊费用报销"}
 
 
 def test_a_named_service_comes_before_the_referral_in_the_variant_that_was_asked_for():

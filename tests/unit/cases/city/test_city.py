@@ -54,7 +54,7 @@ def checked(before=CITY, **put):
         ("departments", named("Fire.dept", "消防"), "code", "code"),
         ("departments", named("east", "消防"), "code", "code-taken"),
         ("departments", named("fire", "建 设 局"), "name", "doubled"),
-        ("departments", named("fire", "消防", aliases=["水务局"]), "aliases", "doubled"),
+        ("departments", named("fire", "消防", aliases=["水务局"]), "aliases", "doubled-department"),
         ("offices", OFFICE | {"code": "housing.330100"}, "code", "office-code"),
         ("offices", OFFICE | {"code": "housing.330102001", "region": "330102001"}, "region", "office-region"),
         ("offices", OFFICE | {"code": "grain.330102", "department": "grain"}, "department", "closed"),

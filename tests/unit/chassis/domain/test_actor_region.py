@@ -47,13 +47,17 @@ def test_system_of_an_unknown_hall_loses_its_case_scopes() -> None:
     assert resolve_actor(replace(system, hall="civic-centre").to_dict()).is_case_system
 
 
-def test_only_calls_of_hall_staff_fail_while_the_directory_is_unreadable() -> None:
+def test_only_calls_of_staff_fail_while_the_directory_is_unreadable() -> None:
     def unavailable() -> Places:
         raise ServiceUnavailable("database")
 
     with pytest.raises(ServiceUnavailable):
         resolve_actor(OFFICER.to_dict() | {"hall": "civic-centre"}, unavailable)
-    assert resolve_actor(OFFICER.to_dict(), unavailable).roles == ("officer",)
+    # the directory says which work their department has taken over, or given away
+    with pytest.raises(ServiceUnavailable):
+        resolve_actor(OFFICER.to_dict(), unavailable)
+    citizen = Actor(subject=OFFICER.subject, client="web")
+    assert resolve_actor(citizen.to_dict(), unavailable) == citizen
 
 
 def test_cases_and_rating_resolve_the_region_of_their_actors() -> None:

@@ -79,7 +79,7 @@ def test_invalid_filters_show_errors_and_the_valid_choices() -> None:
     gateway = make_gateway_client(FakeRpc(answers(faults=errors)))
     response = gateway.get("/figures/?department=x&month=May&lang=en")
     assert response.status_code == 422
-    assert "Enter a month, for example 2026-11." in response.text
+    assert "Enter a year and a month, such as 2025-03." in response.text
     assert "Choose one of these: Civil Affairs" in response.text
     assert 'href="/figures/ratings.csv?"' in response.text
 
