@@ -12,11 +12,11 @@ import logging
 from typing import TYPE_CHECKING, Final
 
 from chassis.domain import shared_option_lists
-from chassis.domain.region_code import RegionCode, are_different_townships
 from chassis.util.poll_intervals import scaled
 from gateway.rpc_methods import cases
 from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
 from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from onehall.contracts.regions import is_within, significant
 
 if TYPE_CHECKING:

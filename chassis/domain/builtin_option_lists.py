@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable
 from typing import Final
 
 from chassis.domain import national_regions
-from chassis.domain.region_code import RegionCode
 from onehall.contracts.city import ListEntry, Region, Text
 from onehall.contracts.countries import COUNTRIES, MAINLAND
+from onehall.contracts.region_code import RegionCode
 
 ETHNIC_GROUPS: Final = """
 汉族 蒙古族 回族 藏族 维吾尔族 苗族 彝族 壮族 布依族 朝鲜族 满族 侗族 瑶族 白族 土家族 哈尼族 哈萨克族 傣族 黎族 傈僳族

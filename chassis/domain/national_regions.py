@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from chassis.domain.region_code import RegionCode
+from onehall.contracts.region_code import RegionCode
 
 _HEADING: Final = re.compile("市辖区|.*直辖.*")
 """Rows of GB/T 2260 that only group others."""

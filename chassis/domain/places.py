@@ -8,9 +8,9 @@ from functools import cached_property
 from typing import Any, Final, Self
 
 from chassis.domain.opening_hours import format_hours
-from chassis.domain.region_code import RegionCode
 from chassis.util import clock
 from onehall.contracts import city
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.successors import NO_SUCCESSORS, Successors
 
 

@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from chassis.domain import department_codes, national_regions
-from chassis.domain.region_code import RegionCode
 from chassis.util.spreadsheets.cells import plain_code, word
 from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
+from onehall.contracts.region_code import RegionCode
 
 Entry = dict[str, Any]
 """An entry of any kind. The columns of a sheet name its fields."""

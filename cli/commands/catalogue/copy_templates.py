@@ -12,12 +12,12 @@ import click
 import yaml
 
 from chassis.db.database import Database
-from chassis.domain import department_codes, region_code
+from chassis.domain import department_codes
 from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from onehall.contracts import typed
+from onehall.contracts import region_code, typed
 from onehall.contracts.city import Directory, office_code
 from onehall.contracts.fuzzy_lookup import Spellings
 from services.cases.catalogue import cache, publishing, templates, yaml_loader

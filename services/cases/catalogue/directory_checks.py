@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 from chassis.domain.department_codes import department_of, name_of, without_regions
-from chassis.domain.region_code import RegionCode
 from onehall.contracts.city import Department, Directory, Text
 from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
+from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.validation import error_messages
 

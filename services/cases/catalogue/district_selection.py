@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypedDict
 
-from chassis.domain.region_code import RegionCode
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import nearest
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 

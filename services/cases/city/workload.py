@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from chassis.db.database import Session
 from chassis.domain.actor_region import with_region
 from chassis.domain.places import Places
-from chassis.domain.region_code import RegionCode, are_different_townships
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import PostCount, Unstaffed
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from onehall.contracts.regions import is_competent
 from onehall.contracts.successors import Successors
 from services.cases.catalogue.cooperative_yield import sliced

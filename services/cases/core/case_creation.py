@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from chassis.domain.region_code import RegionCode
+from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.commands import index_filed

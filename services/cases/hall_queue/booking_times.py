@@ -9,9 +9,9 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import select
 
 from chassis.domain.places import Hall
-from chassis.domain.region_code import RegionCode
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.city import Line, serves
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.responses.bookings import DAYS_AHEAD, FreeTimes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis.domain import region_code
+from onehall.contracts import region_code
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import MAX_BYTES, MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.source.compiler import split_by_region

@@ -8,8 +8,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 from urllib.parse import urlsplit
 
-from chassis.domain import region_code
-from onehall.contracts import typed
+from onehall.contracts import region_code, typed
 from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.locales import LOCALES
 

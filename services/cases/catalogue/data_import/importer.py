@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from chassis.domain import region_code
 from chassis.domain.department_codes import department_of, name_of
 from chassis.util.spreadsheets.cells import ROUNDED
+from onehall.contracts import region_code
 from onehall.contracts.city import Directory, Text
 from services.cases.catalogue.data_import.code_mapping import Words, meaning_of
 from services.cases.catalogue.data_import.columns import ColumnMapping, labels

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Mapping
 
 from chassis.domain import national_regions
-from chassis.domain.region_code import RegionCode
 from chassis.util.spreadsheets.cells import word
 from onehall.contracts.city import Region
+from onehall.contracts.region_code import RegionCode
 
 
 class RegionNames:

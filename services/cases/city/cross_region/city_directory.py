@@ -8,8 +8,8 @@ from typing import Final
 
 from chassis.domain import national_regions, places
 from chassis.domain.places import UNKNOWN, Contact, Hall
-from chassis.domain.region_code import RegionCode, are_different_townships
 from chassis.util.chinese_scripts import to_traditional
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from onehall.contracts.regions import significant
 
 

@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.places import Places
-from chassis.domain.region_code import RegionCode, are_different_townships
 from chassis.domain.staff_posts import Post
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from onehall.contracts.regions import is_competent
 
 # the officials of a department's own system were never seen here (`epoch`)

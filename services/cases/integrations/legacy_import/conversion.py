@@ -12,7 +12,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
-from chassis.domain.region_code import RegionCode
 from chassis.domain.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
 from onehall.contracts import typed
 from onehall.contracts.actors import SYSTEM_SUBJECT
@@ -25,6 +24,7 @@ from onehall.contracts.events import (
     CaseTakenOver,
     CorrectionRequested,
 )
+from onehall.contracts.region_code import RegionCode
 from services.cases.integrations.legacy_import import value_parsers
 from services.cases.integrations.legacy_import.document_matching import in_words, received
 from services.cases.integrations.legacy_import.legacy_case import LegacyCase, Pause, is_redundant

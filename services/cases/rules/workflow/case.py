@@ -7,12 +7,12 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Any
 
-from chassis.domain.region_code import RegionCode
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target
 from onehall.contracts.collection import Collection
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.events import CaseEvent
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.successors import Successors
 from services.cases.rules.workflow.states import RUNNING, SUBMITTED
 

@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from chassis.domain.region_code import are_different_townships
 from onehall.contracts import regions
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, may_file, relation
@@ -20,6 +19,7 @@ from onehall.contracts.errors import (
     NotPermitted,
     StepUpRequired,
 )
+from onehall.contracts.region_code import are_different_townships
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import (
     ADVISER,
