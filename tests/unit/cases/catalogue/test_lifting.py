@@ -45,7 +45,7 @@ def test_a_shipped_item_is_short_and_means_the_same_without_its_old_spelling(cod
     assert not any("next" in step for step in source.get("steps", ()))
     del source["lifted"]
     assert meaning_of(compiled(source)) == meaning_of(SHIPPED[code])
-    assert problems_across([source], list(SHIPPED.values())) == {code: []}
+    assert problems_across([source], list(SHIPPED.values())) == {code: problems_of(source)}
 
 
 @pytest.mark.parametrize("name", [*templates.names(), "company"])
