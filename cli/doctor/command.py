@@ -102,7 +102,7 @@ def _find() -> list[Finding]:
     of_cases["identity"] = verified_identity.find
     of_cases["formulas"] = doubtful_formulas.find
     of_cases["materials"] = unprovided_documents.find
-    of_cases["officers"] = unstaffed_services.find
+    of_cases["unstaffed"] = unstaffed_services.find
     of_cases["audiences"] = unchosen_audiences.find
     results = parallel_checks.run_all(tables | of_cases, seconds)
     # these come first, because they may be the cause of the other failures
