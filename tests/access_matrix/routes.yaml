@@ -65,7 +65,7 @@ objects:
   bulletin: office
   letters: officers
   standard-text: office
-  item-forms: supervisor operator
+  item-forms: supervisor
   member: operator
   person: clerks officers officer-elsewhere other-officer auditor
   client:
@@ -405,8 +405,8 @@ routes:
   GET /department/items/{code}/discard: {names: item-forms}
   POST /department/items/{code}/discard: {names: item-forms, sends: {revision: 999999}}
   GET /department/items/{code}/source.yaml: {names: item-forms}
-  GET /department/items/{code}/forms: {names: item-forms}
-  POST /department/items/{code}/forms: {names: item-forms, sends: {kind: blank}}
+  GET /department/items/{code}/forms: {names: item-forms, may: supervisor operator}
+  POST /department/items/{code}/forms: {names: item-forms, may: supervisor operator, sends: {kind: blank}}
   GET /department/texts/{text}: {names: standard-text, may: supervisor}
   POST /department/texts/{text}: {names: standard-text, may: supervisor, sends: {revision: 99, title-en: x, text-en: x}}
   GET /department/texts/{text}/remove: {names: standard-text, may: supervisor}
