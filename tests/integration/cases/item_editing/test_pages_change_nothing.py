@@ -12,5 +12,7 @@ from tests.support.gateway.item_editing import draft_after_sending_back
 @pytest.mark.parametrize("item", yaml_loader.read_shipped(), ids=lambda item: item["code"])
 def test_a_shipped_item_is_unchanged(cases_database, item):
     draft = draft_after_sending_back(Replica(cases_database, base_url="http://localhost:8000"), item)
-    assert (draft["status"], draft["problems"]) == ("unchanged", [])
+    # this premium is paid after the decision, so no step asks for it
+    warnings = [["fee"]] if item["code"] == "newborn-insurance" else []
+    assert (draft["status"], [problem["keys"] for problem in draft["problems"]]) == ("unchanged", warnings)
     assert digest(compile_item(draft["source"], item["code"], online=True)) == digest(item)

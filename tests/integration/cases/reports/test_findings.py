@@ -31,6 +31,7 @@ from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
+from tests.support.repository import ROOT
 from tests.support.servers.old_schemas import stored_before
 from tests.variants import long
 
@@ -339,18 +340,22 @@ def old_database(servers, monkeypatch, tmp_path):
     yield from stored_before("0078", servers, monkeypatch, tmp_path, "cases")
 
 
+def add_later_columns(session, table):
+    """Give an old table today's columns. Yield the statements that remove them again."""
+    schema = (ROOT / "services/cases/migrations/newest.sql").read_text()
+    lines = schema.partition(f"CREATE TABLE {table} (\n")[2].partition("\n)")[0].splitlines()
+    existing = session.execute(text(f"TABLE {table} LIMIT 0")).keys()
+    for line in lines:
+        name = line.split()[0]
+        if name not in (*existing, "CONSTRAINT"):
+            session.execute(text(f"ALTER TABLE {table} ADD {line.rstrip(',')}"))
+            yield f"ALTER TABLE {table} DROP {name}"
+
+
 def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_database, monkeypatch):
     with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
-        session.execute(
-            text(
-                "ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text, ADD is_identified boolean,"
-                " ADD step_sequence integer, ADD step_ends_from date, ADD barred_officer text, ADD question text;"
-                " ALTER TABLE cases ADD joint_item text, ADD stated_company text, ADD stated_code text,"
-                " ADD call_task text;"
-                " ALTER TABLE case_staff ADD represents text"
-            )
-        )
+        undo = [drop for table in ("cases", "case_staff", "evidence") for drop in add_later_columns(session, table)]
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
         with monkeypatch.context() as previous_release:
@@ -359,7 +364,7 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
             previous_release.setattr(aggregation.store, "load_files", lambda _, __: defaultdict(list))
             office.count()
         assert "2026-03.document.residence-permit.photo.not-accepted" in office.rows()
-        session.execute(text("ALTER TABLE case_staff DROP represents"))
+        session.execute(text("; ".join(undo)))
     migrate("cases")
     with old_database.transaction() as session:
         office.session = session

@@ -85,6 +85,7 @@ EXEMPT = {
         "cases.request_digest": "SHA-256",
         "item_versions.digest": "SHA-256",
         "city_pictures.content": "the logo and the home page's picture, which are public",
+        "guide_imports.content": "a list of service guides, which are public",
         "draft_handovers.token_hash": "SHA-256",
         "attachments.sha256": "SHA-256",
         "results.code_hash": "SHA-256",
