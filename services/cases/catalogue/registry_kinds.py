@@ -36,15 +36,19 @@ def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
     issuer = catalogue.issuer_of(document_kind)
     # an item of release 0.5 may have a result with the code of a type, and a register that knows its fields
     if is_single(document_kind) and (issuer is None or catalogue.family_of(document_kind)):
-        keys = dict.fromkeys(sorted(list_holder_keys(document_kind)), _KEY)
-        required = ("certificate_number", "holder_name", "issued_by")
-        return Kind(document_kind, keys, GENERAL_FIELDS, required, needed_keys=())
+        return make_general_kind(document_kind)
     stated = stated_in(issuer.description) if issuer else {}
     fields = {name: standalone(field, DOCUMENT, NOT_AFTER) for name, field in stated.items()}
     if not fields:
         return None
     # the library of another city finds a certificate by some of what it says, and always by the ID number
     return Kind(document_kind, dict.fromkeys((ID_NUMBER, *fields), _KEY), fields, required=(), needed_keys=())
+
+
+def make_general_kind(document_type: str) -> Kind:
+    keys = dict.fromkeys(sorted(list_holder_keys(document_type)), _KEY)
+    required = ("certificate_number", "holder_name", "issued_by")
+    return Kind(document_type, keys, GENERAL_FIELDS, required, needed_keys=())
 
 
 def results_in(catalogue: Catalogue) -> list[str]:

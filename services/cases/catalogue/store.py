@@ -28,6 +28,10 @@ _PUBLISHED = text("SELECT code, version FROM published_items")
 _STILL_SHIPPED = text(
     "SELECT code FROM published_items JOIN item_versions USING (code, version) WHERE origin = 'shipped' ORDER BY code"
 )
+_RESULTS_OUTSIDE_FAMILIES = text(
+    "SELECT jsonb_path_query(content, '$.result ? (@.electronic == true && !exists(@.effect)).code')"
+    " FROM published_items JOIN item_versions USING (code, version)"
+)
 _HAS_ITEMS = text("SELECT EXISTS (SELECT FROM published_items)")
 _CONTENTS = text(
     "SELECT v.content FROM item_versions v"
@@ -183,6 +187,11 @@ def list_published(session: Session) -> list[tuple[str, int]]:
 def list_still_shipped(session: Session) -> list[str]:
     """Return the codes of the shipped items that the city has neither changed nor withdrawn."""
     return list(session.execute(_STILL_SHIPPED).scalars())
+
+
+def list_results_outside_families(session: Session) -> set[str]:
+    """Return the codes of the published electronic results that have no effect."""
+    return set(session.execute(_RESULTS_OUTSIDE_FAMILIES).scalars())
 
 
 def has_items(session: Session) -> bool:

@@ -12,14 +12,13 @@ from chassis.db.pg_listener import Listener
 from chassis.observability import dependency_health, logs
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
-from services.cases.catalogue import registry_kinds
 from services.cases.catalogue.cache import LiveCatalogue
-from services.cases.catalogue.evidence_kinds import Kind, all_kinds
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion
 from services.cases.documents.registries.adapter import Answer
 from services.cases.documents.registries.answer_delivery import deliver
+from services.cases.documents.registries.kind_lookup import KindLookup
 from services.cases.documents.registries.settings import RegistrySettings
 from services.cases.documents.registries.worker import RegistryWorker
 
@@ -37,14 +36,9 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
             Transaction(session, SYSTEM, now, ciphers, partial(catalogue.current, database)), claimed, answer
         )
 
-    def kind_of(document: str) -> Kind | None:
-        if document not in all_kinds():
-            # it is the result of an item, which may have been published or changed since this process has started
-            catalogue.refresh(database)
-        return registry_kinds.kind_of(catalogue.current(database), document)
-
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
-    worker = RegistryWorker(database, ciphers.questions, configuration.secret_of, hand_on, kind_of)
+    kinds = KindLookup(database, catalogue)
+    worker = RegistryWorker(database, ciphers.questions, configuration.secret_of, hand_on, kinds.find)
     listening = asyncio.create_task(Listener(database.url, "registry_questions", worker.wake).run())
     await worker.serve(configuration.http_host, configuration.http_port)
     listening.cancel()

@@ -17,15 +17,15 @@ from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.local.fakes.evidence_registries import LIBRARY_SECRET
 from onehall.local.fakes.population_registry import Register
 from services.cases.catalogue import cache
-from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.documents.evidence.commands import pass_limit
 from services.cases.documents.registries.answer_delivery import deliver
+from services.cases.documents.registries.kind_lookup import KindLookup
 from services.cases.documents.registries.worker import RegistryWorker
 from services.cases.item_editing.linking import commands as linking
 from tests.support.cases.city import Replica
-from tests.support.cases.registries import CATALOGUE, serving
+from tests.support.cases.registries import serving
 from tests.support.cases.transactions import transaction
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.encryption_keys import CIPHERS
@@ -85,7 +85,8 @@ class City:
 
         async def work():
             secrets = {"library": LIBRARY_SECRET}
-            worker = RegistryWorker(self.database, CIPHERS.questions, secrets, hand_on, partial(kind_of, CATALOGUE))
+            kinds = KindLookup(self.database, cache.LiveCatalogue())
+            worker = RegistryWorker(self.database, CIPHERS.questions, secrets, hand_on, kinds.find)
             await worker.send_due()
             await worker.close()
 
@@ -165,6 +166,24 @@ def test_one_consent_fetches_all_by_type_code_and_verified_number(city, monkeypa
     assert {request.get("national_code") for request in sent} == {None, "0" * 21}
     assert ann.documents()["missing"] == []
     assert ann.statuses(ann.file()) == ["used", "used"]
+
+
+def test_no_applicant_waits_for_the_worker_to_load_the_catalogue(city, monkeypatch):
+    ann = Applicant(city, "aid")
+    ann.choose({"m-0": None, "m-1": None})
+    with monkeypatch.context() as patch:
+        patch.setattr(cache, "load", lambda *_, **__: pytest.fail("the catalogue is loaded"))
+        city.ask_library()
+    assert ann.documents()["missing"] == []
+
+
+def test_an_item_outside_a_family_says_which_fields_its_result_has(city):
+    kinds = KindLookup(city.database, cache.LiveCatalogue())
+    assert "holder_name" in kinds.find("cn-driving-licence").fields
+    result = {"code": "cn-driving-licence", "name": "驾驶证", "form": "certificate", "electronic": True}
+    city.apply(publishing.plan_import(city.database, [guide("driving", result=result)]))
+    city.apply(publishing.plan_opening(city.database, ["driving"], online=True))
+    assert "full_name" in kinds.find("cn-driving-licence").fields
 
 
 @pytest.mark.parametrize("born", [1892, 1893], ids=["down", "nothing"])
