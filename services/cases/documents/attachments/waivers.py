@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Final
 
 from chassis.domain import document_name_detection
 from onehall.contracts.actors import is_company
 from onehall.contracts.questions import Document
+
+_PROOF_OF_IDENTITY: Final = re.compile("身份证明(?:文件|材料)?")
+"""Asked of a company, this means its licence or the card of the member who submits, and both are verified."""
 
 
 def list_waived(item: Mapping[str, Any], applicant: str, *, is_identified: bool = False) -> list[str]:
@@ -27,6 +31,8 @@ def list_waived(item: Mapping[str, Any], applicant: str, *, is_identified: bool 
 
 def _is_members_card(document: Document) -> bool:
     """A linked 工伤职工身份证 is the applicant's when the worker files, but not the member's when the employer does."""
-    return document.is_own_id and (
-        document.holder is None or document_name_detection.is_own_id(document.name["zh-Hans"])
-    )
+    if not document.is_own_id:
+        return False
+    if document.holder is None:
+        return True
+    return document_name_detection.is_own_id(_PROOF_OF_IDENTITY.sub("身份证", document.name["zh-Hans"]))

@@ -111,7 +111,10 @@ def test_the_citys_link_does_not_apply_where_the_name_may_mean_somebody_else(nam
     [
         ("营业执照", False, True),
         ("身份证或营业执照", True, True),
+        ("身份证明", True, True),
+        ("申请人身份证明文件", True, True),
         ("工伤职工身份证", True, False),
+        ("工伤职工身份证明", True, False),
         ("施工单位营业执照", False, False),
         ("配偶身份证", False, False),
     ],
