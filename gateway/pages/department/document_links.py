@@ -15,7 +15,7 @@ from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.questions.form import HOLDERS
 from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
 
@@ -116,7 +116,11 @@ async def publish(
     count = 0
     refused: list[str] = []
     while True:
-        batch = await page.call(cases.publish_document_links, refused)
+        try:
+            batch = await page.call(cases.publish_document_links, refused)
+        except ServiceUnavailable:
+            # the decision is saved, so an error page that asks to repeat it would mislead
+            break
         count += batch["published"]
         refused += batch["refused"]
         if not batch["left"] or time.monotonic() > deadline:

@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceUnavailable
 from services.cases.catalogue import cache
 from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
@@ -59,6 +59,18 @@ def test_one_press_spares_a_company_its_licence_until_the_link_is_taken_back(cit
         city.file(COMPANY, "pond")
     assert city.call(COMPANY, "list_documents", {"number": number})["missing"] == []
     assert "由企业账号申报" in staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
+
+
+def test_if_publishing_times_out_the_page_says_what_is_saved_and_offers_to_go_on(city, monkeypatch):
+    def time_out(*_):
+        raise ServiceUnavailable("cases")
+
+    monkeypatch.setattr(commands, "publish_batch", time_out)
+    response = city.post("", {"row": city.row("sure", "营业执照")})
+    assert response.status_code == 303
+    page = city.pages.get(response.headers["location"]).text
+    assert "已保存" in page
+    assert "还有 2 个事项" in page
 
 
 def test_imports_keep_links_also_if_they_were_planned_before(city):
