@@ -49,6 +49,7 @@ _LIST = text(
     f"SELECT code, content #>> '{{name,zh-Hans}}' AS name, content -> 'documents' -> 0 IS NOT NULL AS has_documents"  # noqa: S608
     f" FROM {_GUIDES} ORDER BY code"
 )
+_NEWEST = text("SELECT code, version FROM item_versions ORDER BY published_at DESC, version DESC, code LIMIT 1")
 # five more imports would take five times as long, and end in the same rows
 _COPY = text(
     f"""
@@ -197,10 +198,14 @@ def _start(platform: Platform) -> float:
 def _wait_for_catalogue(platform: Platform, database: Database) -> None:
     with database.transaction() as session:
         versions = store.load_published_versions(session).values()
+        newest = session.execute(_NEWEST).one()
     expected = len(versions), sum(each.is_online for each in versions)
     wait_until(
         "all items are listed", lambda: (_total(platform), _total(platform, online="true")) == expected, _TIMEOUT
     )
+    # links change neither count
+    url = f"{platform.environment['ONEHALL_BASE_URL']}/api/v1/items/{newest.code}"
+    wait_until("the last change is shown", lambda: _CLIENT.get(url).json().get("version") == newest.version, _TIMEOUT)
 
 
 def _total(platform: Platform, **filters: str) -> int:
