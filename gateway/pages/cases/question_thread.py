@@ -32,6 +32,7 @@ def described(file: CaseFile, page: Page, posted: FormData) -> dict[str, Any] | 
             "files": [describe_file(each, page) for each in thread["unsent_photos"]],
             "accept": accepted(PICTURES),
             "is_picture": True,
+            "may_be_absent": False,
             **dict.fromkeys(("is_past", "is_missing", "may_follow", "is_handed_in", "is_seen", "is_declared"), False),
         },
     }
