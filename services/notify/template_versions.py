@@ -33,7 +33,7 @@ _OTHER: Final = "other"
 """The name of the general text about a security change. It is used for changes that this release does not know, because
 they come from a newer version of `identity`."""
 
-_NEW_VARIABLES: Final[tuple[str, ...]] = ()
+_NEW_VARIABLES: Final[tuple[str, ...]] = ("collection",)
 """Version skew with 0.5: the template variables that it does not define. Its processes render our stored templates
 during an upgrade and after a rollback, and an undefined variable would make the whole inbox fail."""
 
