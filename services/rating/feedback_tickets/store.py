@@ -68,6 +68,9 @@ def _open_of(whose: str) -> str:
 
 _OPEN = text(_open_of(in_department()))
 _TO_REVIEW = text(_open_of(in_department("reviewer", item="NULL")))
+_UNDER_REVIEW = text(
+    f"SELECT {_LISTED} FROM matters WHERE kind = :kind AND closed_at IS NULL AND reviewer IS NOT NULL ORDER BY id"  # noqa: S608
+)
 _COUNT_OPEN = text(
     f"""
     SELECT kind, (
@@ -140,6 +143,10 @@ def list_to_review(session: Session, work: Work, after: tuple[date, str], limit:
     """List the open rectifications that this department reviews. Other departments carry them out, after bad
     ratings."""
     return _page(session, _TO_REVIEW, work, after, limit)
+
+
+def list_under_review(session: Session, kind: str) -> list[Ticket]:
+    return [Ticket(*row) for row in session.execute(_UNDER_REVIEW, {"kind": kind})]
 
 
 def list_of_asker(session: Session, kind: str, asker: str, after: tuple[Any, str] | None, limit: int) -> list[Ticket]:

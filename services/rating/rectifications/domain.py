@@ -74,6 +74,8 @@ Then the department cannot appeal. If the citizen is dissatisfied, the same depa
 and the citizen is asked again.
 """
 
+BACK_FROM_REVIEW: Final = {APPEALED: STEPS["refuse"], DISPUTED: STEPS["return"]}
+
 REVIEW: Final = "review"
 DECISIONS: Final = ("uphold", "refuse", "return", "close")
 """The decisions that a department can make when it reviews the work of another one. The first two decide an appeal of

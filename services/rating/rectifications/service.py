@@ -7,9 +7,9 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.runtime.rpc import rpc
-from chassis.runtime.timer import on_due
+from chassis.runtime.timer import on_due, timer
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.rectifications import anonymous_follow_up, commands, queries
+from services.rating.rectifications import anonymous_follow_up, commands, queries, review_reassignment
 
 
 class RectificationEntrypoints(RatingBase):
@@ -36,3 +36,10 @@ class RectificationEntrypoints(RatingBase):
     @on_due(anonymous_follow_up.ASK)
     def on_raters_asked(self, session: Session, due: Due) -> None:
         anonymous_follow_up.emit(self.within(session), due)
+
+    @timer(interval=60)
+    def reassign_reviews(self) -> None:
+        """A timer, because a replica that does not know a handover yet may still begin such a review."""
+        if self.places.successors:
+            with self.database.transaction() as session:
+                review_reassignment.reassign_reviews(self.within(session))

@@ -10,11 +10,12 @@ from sqlalchemy import text
 
 from chassis.domain.calendars import published
 from chassis.domain.department_filter import Competence
-from onehall.contracts.actors import Actor
+from chassis.domain.places import Places
+from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from onehall.contracts.successors import Successors
 from services.rating.feedback_tickets import store as tickets
-from services.rating.rectifications import commands, queries
+from services.rating.rectifications import commands, queries, review_reassignment
 from tests.support.rating.rectifications import Office, staff
 
 ANONYMOUS = {"number": None, "rater": None, "is_anonymous": True, "hall": "civic-centre"}
@@ -330,3 +331,32 @@ def test_a_successor_gets_the_bad_ratings_of_the_service_that_has_moved(office, 
                 session, tickets.Work("rectification", Competence.of(officer)), (date.min, ""), 9
             )
         assert [ticket.id for ticket in listed] == [own]
+
+
+def hand_over(office, *handover):
+    places = Places(successors=Successors([handover]))
+    office.within(SYSTEM, lambda tx: review_reassignment.reassign_reviews(replace(tx, places=places)))
+
+
+def test_the_second_reviewer_decides_once_the_first_has_taken_over_the_rated_service(office):
+    office.settings["second_reviewing_department"] = "second"
+    moved = office.rate(office.opinion(item="meals"))
+    stayed = office.rate(office.opinion(item="visits"))
+    due_on = office.go(moved, "verify", "appeal").due_on
+    office.go(stayed, "verify", "appeal")
+    hand_over(office, office.rated, "", "meals", office.reviewing)
+    seen = office.see(staff("second", "officer", "supervisor"), moved)
+    assert (seen["actions"], seen["due_on"]) == (["review"], due_on.isoformat())
+    assert office.see(office.reviewer, stayed)["actions"] == ["review"]
+
+
+def test_a_review_that_nobody_else_can_do_goes_back_to_the_department(office):
+    appealed = office.rate(office.opinion())
+    disputed = office.rate(office.opinion())
+    office.go(appealed, "verify", "appeal")
+    office.go(disputed, "verify", "answer", "settle", "dissatisfied")
+    for _ in range(2):
+        hand_over(office, office.reviewing, "", "", office.rated)
+    for ticket, action in ((appealed, "answer"), (disputed, "settle")):
+        assert office.see(office.officer, ticket)["actions"] == [action]
+        assert sum("returned" in event.type for event in office.events("rectification", ticket)) == 1
