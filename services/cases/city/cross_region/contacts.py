@@ -4,10 +4,10 @@ its region."""
 from __future__ import annotations
 
 from dataclasses import asdict
-from itertools import islice
 from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
+from onehall.contracts.region_code import RegionCode
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.rules.workflow.case import Case
 
@@ -20,12 +20,15 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     If the department has no phone number of its own, `office` has the number of the nearest hall. Values that the
     directory does not have are None.
     """
-    halls = list(islice((hall for hall in places.halls_for(region) if hall.hosts(department)), _MAX_HALLS))
+    halls = [hall for hall in places.halls_for(region) if hall.hosts(department)]
+    if not RegionCode(region).township:
+        # pages name only the first few, which would send the whole county to some township
+        halls = [hall for hall in halls if not hall.township] or halls
     office = places.office_of(department, region)
     hall = halls[0].contact if halls else UNKNOWN
     phone_contact = office if office.phone else hall
     contact = Contact(office.address or hall.address, phone_contact.phone, phone_contact.hours)
-    return {"office": asdict(contact), "halls": [_hall_view(each) for each in halls]}
+    return {"office": asdict(contact), "halls": [_hall_view(each) for each in halls[:_MAX_HALLS]]}
 
 
 def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from services.cases.catalogue.district_selection import short_names
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import Places
+from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.handling import assignable_officers, staffing
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
@@ -74,6 +75,15 @@ def test_case_worklist_assignment_and_guide_agree(cases_database, region, halls)
     with cases_database.transaction() as session:
         County(session, region).assert_officers(set(halls))
     assert [hall.code for hall in PLACES.halls_for(region)] == halls
+
+
+def test_a_countys_service_sends_people_to_a_township_only_if_the_county_has_no_hall():
+    def named(places, region):
+        return [hall["code"] for hall in contacts_of(places, "civil-affairs", region)["halls"]]
+
+    assert named(PLACES, "330502") == ["county"]
+    assert named(PLACES, "330502001") == ["east", "county"]
+    assert named(Places({"east": PLACES.halls["east"]}), "330502") == ["east"]
 
 
 def test_a_case_of_the_previous_release_stays_with_the_whole_county(cases_database):
