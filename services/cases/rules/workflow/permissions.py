@@ -102,7 +102,7 @@ def error_by_state(
         return CorrectionAlreadyRequested(case.number)
     if action.is_work and not is_applicants(actor_roles) and not is_free_for(actor, case, actor_roles):
         return NotPermitted(name)
-    is_barred = name in step_rules.BARRED and step_rules.is_barred(actor.hand, case, procedure)
+    is_barred = name in step_rules.BARRED and step_rules.is_barred_from(name, actor.hand, case, procedure)
     return NotPermitted(name, ANOTHER_OFFICER) if is_barred else None
 
 

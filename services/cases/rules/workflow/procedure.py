@@ -282,7 +282,7 @@ class Procedure:
         """Clients of releases up to 0.5 know no visit, and approve without it. That must skip no rule of the decision.
         Pages are refused by `casework.approval_warnings`."""
         step = self.usual_after(visit)
-        if step is None or step.has_record or step.min_days or step.another_officer or step.department:
+        if step is None or step.has_record or step.min_days or step.department:
             return False
         return self.allows(step, ACCEPTED, "approve", OFFICER)
 

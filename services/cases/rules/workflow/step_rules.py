@@ -53,6 +53,14 @@ def is_barred(subject: str, case: Case, procedure: Procedure) -> bool:
     return case.barred_officer == post_of(subject) and procedure.step(case.step, case.status).another_officer
 
 
+def is_barred_from(action: str, subject: str, case: Case, procedure: Procedure) -> bool:
+    """An approval that skips the visit is the work of the deciding step."""
+    step = procedure.step(case.step, case.status)
+    if action == "approve" and step.in_person:
+        step = procedure.usual_after(step) or step
+    return step.another_officer and case.barred_officer == post_of(subject)
+
+
 def has_passed(step: Step, record: Mapping[str, Any] | None) -> bool | None:
     """Return None if the step is no test, or if its record is not written or cannot be read."""
     if step.not_passed_if is None or record is None:

@@ -130,6 +130,17 @@ def test_the_officer_of_the_previous_step_cannot_get_or_decide_the_case(cases_da
     assert office.act("approve", eve)["decision"] == "approved"
 
 
+def test_a_client_that_knows_no_visit_approves_only_by_another_officer(cases_database):
+    office = Office(cases_database, steps=FOUR_EYES[1:], handling="visit")
+    with pytest.raises((NotPermitted, ActionNotAllowed)):
+        office.act("accept_and_approve")
+    assert office.act("accept")["awaits_applicant"]
+    with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
+        office.act("approve")
+    assert office.refused("approve", office.eve, confirmed=[]).keys() == {"visitRecorded"}
+    assert office.act("approve", office.eve)["decision"] == "approved"
+
+
 def test_a_departments_system_follows_the_same_rules(office):
     system = Actor("system", "system", department=office.department, scopes=("cases", WORK_SCOPE))
 
