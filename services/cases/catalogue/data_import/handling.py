@@ -20,7 +20,7 @@ _PAPERWORK: Final = re.compile("预约|查询|查档|档案|咨询|进度|挂失
 
 
 def read_handling(head: Row, words: Words) -> dict[str, Any]:
-    """Return those of the keys `handling`, `agents` and `cross_region` that are known."""
+    """Return those of the keys `handling`, `agents`, `audience` and `cross_region` that are known."""
     keys: dict[str, Any] = {}
     name = re.sub(r"\(.*?\)", "", word(head.name))
     if _PAPERWORK.search(word(head.name)):
@@ -36,6 +36,10 @@ def read_handling(head: Row, words: Words) -> dict[str, Any]:
         words.report.note_reading(head.line, "agents", head.name, words.report.text("no agents, proposed by its name"))
     if agents == "no":
         keys["agents"] = False
+    if not head["audience"] and _PERSONAL_ACT.search(name):
+        keys["audience"] = "individual"
+        reading = words.report.text("persons only, proposed by its name")
+        words.report.note_reading(head.line, "audience", head.name, reading)
     if scopes := words.read_all(head, "cross_region"):
         scope = max(scopes, key=_SCOPES.index)
         keys["cross_region"] = {"scope": scope}

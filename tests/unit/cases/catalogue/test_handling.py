@@ -51,8 +51,14 @@ def test_scope_and_audience_are_known_only_if_the_list_states_them():
     assert imported({}).is_audience_unknown
 
 
+def test_no_company_gets_divorced_unless_the_list_says_so():
+    divorce = {"事项名称": "内地居民离婚登记"}
+    assert imported(divorce).description["audience"] == "individual"
+    assert imported(divorce | {"服务对象": "自然人,企业法人"}).description["audience"] == "any"
+
+
 def test_the_visit_precedes_the_decision_and_skips_none_of_its_rules():
-    steps = [{"name": "核查", "code": "inspect"}, {"name": "审批", "another_officer": True}]
+    steps = [{"name": "核查", "code": "inspect"}, {"name": "审批", "min_days": 1}]
     item = imported({}, handling="visit", steps=steps)
     visit = item.procedure.usual_after(item.procedure.steps["inspect"])
     assert (visit.in_person, visit.next) == (True, ("decide",))
