@@ -68,7 +68,8 @@ def check_list(
     """Raise `BrokenList`."""
     directory, is_declared = city_context.read_directory(None)
     reader = ListReader(mapping, report, directory if is_declared else None)
-    read = reader.read(files, [item.description for item in catalogue.all()])
+    former_departments = {item.code: item.stored["department"] for item in catalogue.all() if item.stored}
+    read = reader.read(files, [item.description for item in catalogue.all()], former_departments)
     try:
         plan = publishing.plan_import(database, read.sources, progress)
     except BrokenCatalogue as broken:

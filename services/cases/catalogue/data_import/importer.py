@@ -52,7 +52,12 @@ class ListReader:
         self._departments = Departments(directory) if directory else None
         self._department = cache(self._find_department)
 
-    def read(self, files: Iterable[tuple[str, Content]], published: Iterable[Description] = ()) -> ReadList:
+    def read(
+        self,
+        files: Iterable[tuple[str, Content]],
+        published: Iterable[Description] = (),
+        former_departments: Mapping[str, str] | None = None,
+    ) -> ReadList:
         """Read the files, each with its name, as one list. Raise `BrokenList` with all errors."""
         reader = TableReader(self._words.mapping, self._report)
         collector = GuideCollector(self._words)
@@ -62,7 +67,7 @@ class ListReader:
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
-        recognise_moved(listed, by_code, self._report)
+        recognise_moved(listed, by_code, former_departments or {}, self._report)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:

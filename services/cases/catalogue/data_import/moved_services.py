@@ -16,8 +16,14 @@ from services.cases.catalogue.service_item import WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source
 
 
-def recognise_moved(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description], report: Report) -> None:
-    """Give each moved service the code that it is published under."""
+def recognise_moved(
+    listed: Sequence[tuple[Row, Source]],
+    published: Mapping[str, Description],
+    former_departments: Mapping[str, str],
+    report: Report,
+) -> None:
+    """Give each moved service the code that it is published under. `former_departments` has, by item code, those
+    that have handed an item over, and that lists may still name."""
     codes = {source["code"] for _, source in listed}
     new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
     for head, source in listed:
@@ -36,7 +42,11 @@ def recognise_moved(listed: Sequence[tuple[Row, Source]], published: Mapping[str
     covered |= {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}
     for names, items in namesakes.items():
         head, source = new[names][0]
-        candidates = [item for item in items if _office(item) in covered]
+        candidates = [
+            item
+            for item in items
+            if _office(item) in covered or (former_departments.get(item["code"]), item["region"]) in covered
+        ]
         if len(candidates) == len(new[names]) == 1:
             if head["item_code"] or head["variant_code"]:
                 source["official_code"] = source["code"]

@@ -133,9 +133,8 @@ def town(cases_database, seeded, servers, tmp_path):
     yield town
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM city_versions; DELETE FROM successors"))
-        session.execute(
-            text("DELETE FROM published_items WHERE code = ANY (:codes)"), {"codes": [town.meals, town.visits]}
-        )
+        codes = [item.code for item in cache.load(session).all() if item.department in town.names]
+        session.execute(text("DELETE FROM published_items WHERE code = ANY (:codes)"), {"codes": codes})
 
 
 def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town, monkeypatch):
@@ -308,3 +307,17 @@ def test_a_merger_with_100000_cases_holds_up_no_filing(town):
     town.call("refresh_catalogue")
     assert len(town.worklist(town.new)) == 20
     assert town.act(town.new, during, "accept")["department"] == town.new
+
+
+def test_a_list_that_still_names_a_merged_department_moves_a_service_without_a_code(town):
+    def import_list(department):
+        rows = ["事项名称,实施主体,行政区划代码", f"助浴{town.meals},{town.names[department]},{REGION}"]
+        rows += [f"{name}{town.meals},{town.names[town.old]},{REGION}" for name in ("助行", "助洁")]
+        town.file.write_text("\n".join(rows), encoding="utf-8")
+        return town.run("catalogue", "import", str(town.file))
+
+    town.file.write_text(f"事项名称,实施主体,行政区划代码\n助医{town.meals},{town.names[town.new]},{REGION}", "utf-8")
+    town.run("catalogue", "import", str(town.file))
+    import_list(town.old)
+    assert not town.change(departments=[town.department(town.old, closed=True, successor=town.new)])["errors"]
+    assert "0 new, 1 changed" in import_list(town.third)
