@@ -19,7 +19,7 @@ from services.cases.catalogue.search.searchable_texts import Entry
 
 _MAX_RESULTS: Final = 3
 _ONLY_RELATED: Final = re.compile(
-    "公证|查询|咨询|公[示布]|处罚|指南|证明|作废|解除收养|外国人|涉外|香港|华侨|外商|军人|拖拉机"
+    "公证|查询|咨询|公[示布]|处罚|指南|证明|作废|解除收养|外国人|涉外|香港|华侨|外商|军人|拖拉机|注册.{2,6}师"
 )
 """Words of services that mention a common one, but are something else, or only for a few."""
 _OTHER_INTENT: Final = re.compile("公证|进度|办好|批了|投诉|举报|外国人|拖拉机")

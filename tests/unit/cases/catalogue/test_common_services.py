@@ -15,16 +15,21 @@ WANTED = {
     "我爸在工地上摔了怎么办": "工伤认定申请",
     "驾照到期": "机动车驾驶证期满换证",
     "駕照丟了": "机动车驾驶证遗失补证",
+    "开通天然气": "供气报装",
+    "孩子转学": "学生学籍异动办理",
     "辞职了公积金怎么取": "解除劳动关系提取住房公积金",
 }
 SIMILAR = ["拖拉机驾驶证换证", "机动车驾驶证初次申领", "结婚登记", "工伤认定进度查询", "住房公积金汇缴"]
 
 
-@pytest.fixture(scope="module")
-def catalogue():
-    names = dict.fromkeys([*SIMILAR, *WANTED.values()])
+def catalogue_of(names):
     records = [row | {"name": name, "main_item": name} for row, name in zip(rows(len(names)), names, strict=True)]
     return Catalogue(map(ServiceItem, imported(as_csv(records))), referrals=read_referrals())
+
+
+@pytest.fixture(scope="module")
+def catalogue():
+    return catalogue_of(dict.fromkeys([*SIMILAR, *WANTED.values()]))
 
 
 @pytest.mark.parametrize("query", WANTED)
@@ -37,3 +42,9 @@ def test_the_citys_own_service_comes_first(catalogue, query):
 @pytest.mark.parametrize("query", ["公司改名字", "结婚证丢了", "注销驾照"])
 def test_a_similar_service_is_no_answer(catalogue, query):
     assert not catalogue.search(query).answering
+
+
+def test_a_list_may_have_only_a_broad_name_or_another_one():
+    wanted = {"改名字": "户口变更", "给宝宝上户口": "户口登记", "健康证": "从业人员预防性体检合格证办理"}
+    catalogue = catalogue_of(["注册建造师个人姓名变更", *wanted.values()])
+    assert {query: catalogue.search(query).items[0].name["zh-Hans"] for query in wanted} == wanted
