@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain import national_regions
 from gateway.i18n import Catalogue
 from onehall.contracts.city import ChangeResult, Directory, Usage
 
@@ -25,7 +26,8 @@ def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Di
     }
 
     def name_office(department: str, region: str) -> str:
-        return f"{names.get(department, department)} · {names.get(region, region)}"
+        region_name = names.get(region) or national_regions.latest_names().get(region, region)
+        return f"{names.get(department, department)} · {region_name}"
 
     found = []
     for usage in result.get("usage", ()):

@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
 from onehall.contracts.questions import Document, Form, Question
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import questions_of
 
@@ -164,6 +165,8 @@ class _Words:
             for name in section["fields"]:
                 outline["form"][name]["section"] = section["title"]
         outline["documents"] = _Entries({each.code: self._document(each, form) for each in form.documents})
+        if "form" not in item:
+            _name_situations(outline["documents"], item)
         outline["steps"] = _Entries({each["code"]: self._step(each, form) for each in item.get("steps", ())})
         outline["result"] = self._with_form(item.get("result", {}), "granted") | {"code": _certificate_of(item)}
         outline["result"]["shape"] = outline["result"].pop("form", None)
@@ -317,6 +320,14 @@ def _only_requires(schema: Any) -> bool:
 
 def _certificate_of(item: Description) -> str | None:
     return item["result"]["code"] if item.get("result", {}).get("electronic") else None
+
+
+def _name_situations(documents: _Entries, guide: Description) -> None:
+    """A guide that is not open has no form, and so no question that labels them."""
+    names = {situation["code"]: situation["name"] for situation in guide.get("situations", ())}
+    for document in documents.values():
+        if codes := document["if"].pop(SITUATION, None):
+            document["if"]["situations"] = [names.get(code, code) for code in codes]
 
 
 def _label(question: Question | None, value: Any) -> Any:

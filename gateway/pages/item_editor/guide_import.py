@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter, Depends, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -16,14 +17,24 @@ from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.item_editor.import_differences import write_workbook
 from gateway.problems import describe_error
+from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotPermitted, ServiceUnavailable
 from onehall.contracts.responses.guide_import import ImportOptions, Kind, WordedDifference
 
+
+async def _report_older_service_as_unavailable() -> AsyncIterator[None]:
+    # Version skew with 0.5: its `cases` takes no uploads. A later request reaches a newer replica.
+    try:
+        yield
+    except UnknownMethod as error:
+        raise ServiceUnavailable("cases") from error
+
+
 HERE: Final = "/operator/imports"
-router = APIRouter(prefix=HERE)
+router = APIRouter(prefix=HERE, dependencies=[Depends(_report_older_service_as_unavailable)])
 
 _PAGE_SIZE: Final = 200
 _MAX_FILES: Final = 10
