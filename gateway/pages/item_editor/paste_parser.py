@@ -20,6 +20,7 @@ _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:
 """A row of a printed form, with an empty cell after each label."""
 _END_OF_TITLE: Final = re.compile(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])")
 _OPTIONAL: Final = "选填|可不填|非必填"
+_ON_HELD_LICENCE: Final = re.compile("变更|延[续期]|续期|注销|[补换][办发证领]")
 _COUNTED: Final = (*"人个台间天份户套辆张次岁月", "个月")
 _UNIT: Final = re.compile(
     r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
@@ -95,6 +96,15 @@ def question_in(line: str) -> dict[str, Any]:
     else:
         question |= _guess(question["title"]) | ({"hint": entries[0]} if entries else {})
     return question | ({"optional": True} if is_optional else {})
+
+
+def is_purpose(question: dict[str, Any]) -> bool:
+    """Return whether a pasted question asks what is applied for, such as a new licence or its cancellation."""
+    if "choices" not in question or question.keys() & {"several", "optional"}:
+        return False
+    return question["title"] in ("办理情形", "辦理情形") or any(
+        map(_ON_HELD_LICENCE.search, question["choices"].values())
+    )
 
 
 def _table_in(line: str) -> dict[str, Any]:

@@ -20,6 +20,7 @@ from gateway.pages.item_editor.changed_texts import SITUATIONS, QuestionTexts
 from gateway.pages.item_editor.conditions import Questions, choices_of, kind_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Path, Refused, chinese
 from onehall.contracts.questions.company import COMPANY_ANSWERS
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 
 GROUPS: Final = {
     "family": "【家庭成员】\n家庭成员（表格）：□姓名□与申请人的关系：配偶、子女、父母、其他□身份证号码",
@@ -188,6 +189,9 @@ def _paste(e: Editing, path: Path, text: str) -> str:
             code = e.new_code("q")
             if path == result_validity.GRANTED:
                 code = result_validity.adopt_pasted(e, each) or code
+            elif has_sections and paste_parser.is_purpose(each) and SITUATION not in conditions.all_questions(e):
+                # only this answer can decide what the result does
+                code = SITUATION
             e.put((*path, code), each)
             codes += [code, *each.get("rows", ())]
     if len(codes) == 1 and path[0] == "asks":

@@ -5,7 +5,9 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
+from gateway.pages.item_editor.conditions import all_questions, choices_of
 from gateway.pages.item_editor.fields import Card, Editing, Field, chinese
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 
 KEYS: Final = ("effect", "situation_effects", "hand_back", "one_per_holder")
@@ -15,6 +17,7 @@ _TYPE: Final = ("result", "code")
 
 
 def effect_card(e: Editing) -> Card:
+    choices = choices_of(all_questions(e).get(SITUATION, {}))
     effects = {effect: e.t.word("result-effect", effect) for effect in EFFECTS}
     unset = e.t("families.as-confirmed") if "family_type" in e.draft else "–"
     fields = [
@@ -30,16 +33,20 @@ def effect_card(e: Editing) -> Card:
     if _is_about_licence(e):
         fields += _list_licence_fields(e)
     if e.get(_EFFECT):
+        situations = {code: chinese(name) for code, name in choices.items()}
         # the exception of a removed situation stays in sight, so that it can be removed as well
-        situations = {code: code for code in e.get(_EXCEPTIONS, {})}
-        situations |= {entry.get("code"): chinese(entry.get("name")) for entry in e.get(("situations",), ())}
+        situations |= {code: code for code in e.get(_EXCEPTIONS, {}) if code not in choices}
         options = {"": e.t("families.as-service")} | effects
         for code, name in situations.items():
             fields.append(
                 Field((*_EXCEPTIONS, code), name, "select", options=options, write=partial(_write_exception, e, code))
             )
-    is_linked = e.draft.get("family_type") and not e.get(_EFFECT)
-    return Card("effect", e.t("families.card"), fields=fields, hint=e.t("families.linked") if is_linked else "")
+    hint = ""
+    if e.draft.get("family_type") and not e.get(_EFFECT):
+        hint = e.t("families.linked")
+    elif _is_about_licence(e) and not choices:
+        hint = e.t("licence.editor-situations")
+    return Card("effect", e.t("families.card"), fields=fields, hint=hint)
 
 
 def _is_about_licence(e: Editing) -> bool:
