@@ -18,7 +18,13 @@ from gateway.pages.cases import refusal_confirmation
 from gateway.web.page import Page, text_in
 
 APPLICANT_FIELD: Final = "_applicant"
-GIVEN_AWAY: Final = {"transfer": "case.transferred", "hand_back": "case.handed-back"}
+PASSED_ON: Final = {"finish_step": "finish_and_leave", "return_to_step": "return_and_leave"}
+"""What these actions are called when they take a case away from a department that has only helped."""
+GIVEN_AWAY: Final = {
+    "transfer": "case.transferred",
+    "hand_back": "case.handed-back",
+    **{name: refusal_confirmation.EVENTS[action] for action, name in PASSED_ON.items()},
+}
 """The actions after which the officer may no longer be able to open the case, with their events."""
 _MAX_AGE_SECONDS: Final = 60
 _MAX_LABEL_LENGTH: Final = 100
@@ -30,10 +36,7 @@ class Decision(NamedTuple):
     number: str
     applicant: str
     """Empty if it is not known."""
-
-    @property
-    def is_given_away(self) -> bool:
-        return self.event in GIVEN_AWAY.values()
+    is_given_away: bool
 
 
 def remember_applicant(page: Page, response: Response, number: str, posted: FormData) -> None:
@@ -50,4 +53,4 @@ def find_decision(page: Page) -> Decision | None:
         return None
     # another tab may have decided another case since
     remembered, _, label = unquote(page.cookies.read(page.request, JUST_DECIDED) or "").partition(":")
-    return Decision(event, number, label if remembered == number else "")
+    return Decision(event, number, label if remembered == number else "", query["did"] in GIVEN_AWAY)

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.case_responses import CaseFile, CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
@@ -158,7 +158,7 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
     try:
         posted = await _save_internal_note(page, number, posted)
         note = refusal_confirmation.note_in(posted, action)
-        await _do(page, number, action, note, posted)
+        case = await _do(page, number, action, note, posted)
     except (ActionNotAllowed, CaseChanged) as error:
         file = await read_file(page, number)
         return await _show_changed(page, file, action, posted, 412 if isinstance(error, CaseChanged) else 409)
@@ -173,7 +173,14 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
         return await show_page(page, number, 403, page.translate(why), posted=posted)
     except InvalidInput as error:
         return await _ask_for_more(page, number, action, posted, error)
+    if action in just_decided.PASSED_ON and case and _has_left_department(page, case):
+        action = just_decided.PASSED_ON[action]
     return await _redirect_after_action(page, number, action, posted)
+
+
+def _has_left_department(page: Page, case: CaseView) -> bool:
+    is_at_work = page.actor.has_role("officer") and page.actor.subject != case["applicant"]
+    return is_at_work and page.actor.department not in (case["department"], case["handled_by"])
 
 
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
@@ -192,25 +199,23 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
     return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
 
 
-async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> None:
+async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> CaseView | None:
     if action == missing_certificate_photo.ASK:
         await page.call(cases.ask_for_photo, number)
-        return
+        return None
     if action == ASK:
         await page.call(cases.ask_applicant, number, note)
-        return
+        return None
     details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
     if action in approval_fields.APPROVALS:
         guarded = (details or {}) | approval_warnings.read_confirmed(posted)
         try:
-            await page.call(cases.act_on_case, number, action, note or None, None, guarded, version)
+            return await page.call(cases.act_on_case, number, action, note or None, None, guarded, version)
         except InvalidInput as error:
             # Version skew with 0.5: its `cases` refuses the detail, and approves as it always has without it.
             if not approval_warnings.is_unsupported(error):
                 raise
-        else:
-            return
-    await page.call(cases.act_on_case, number, action, note or None, None, details, version)
+    return await page.call(cases.act_on_case, number, action, note or None, None, details, version)
 
 
 async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormData, status: int) -> Response:

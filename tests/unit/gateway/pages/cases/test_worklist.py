@@ -66,6 +66,17 @@ def test_the_last_decision_says_whose_case_it_was_without_a_name_in_the_url() ->
     assert "Accepted · <a" in gateway.get("/work?did=accept&before=OH-7", headers=ENGLISH).text
 
 
+def test_a_helping_department_returns_to_its_worklist_after_its_step() -> None:
+    rpc, gateway = with_worklist([])
+    posted = {"action": "finish_step", "_version": "1"}
+    rpc.answers["cases.act_on_case"] = CASE | {"department": "housing", "handled_by": "civil-affairs"}
+    assert gateway.post(SENT_TO, data=posted).headers["location"] == "/cases/OH-1?acted=1"
+    rpc.answers["cases.act_on_case"] = CASE | {"department": "housing", "handled_by": "housing"}
+    there = gateway.post(SENT_TO, data=posted).headers["location"]
+    assert there.startswith("/work?")
+    assert ' · <span class="oh-number">OH-1</span>' in gateway.get(there).text
+
+
 def test_a_case_that_was_given_away_is_confirmed_on_the_worklist_without_a_link() -> None:
     _, gateway = with_worklist([])
     for action in ("transfer", "hand_back"):
