@@ -13,7 +13,7 @@ from gateway.pages.cases import action_forms, workflow_steps
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.evidence import fetched
 from gateway.web.appointment_text import appointment_of
-from onehall.contracts.collection import NOTHING_TO_COLLECT, READY
+from onehall.contracts.collection import NOTHING_TO_COLLECT, READY, UNANNOUNCED
 
 _ANSWERS: Final = {"correct": "next.correct", "supply": "next.supply"}
 """The actions with which an applicant answers a request of staff, each with the key of its button's text."""
@@ -40,6 +40,7 @@ class NextStep:
     is_wish: bool = False
     action: str = ""
     is_visit: bool = False
+    is_renewal: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +171,14 @@ def is_replaced(file: CaseFile) -> bool:
     return (file.get("result") or {}).get("status") == "superseded"
 
 
+def _renew(shown: Shown) -> NextStep | None:
+    renewal = (shown.file.get("result") or {}).get("renewal")
+    if renewal is None:
+        return None
+    text = shown.translate("licence.ends-soon", day=shown.translate.day(renewal["valid_until"]))
+    return NextStep(text, is_wish=True, is_renewal=True)
+
+
 def _fetch(shown: Shown) -> NextStep | None:
     case, result = shown.file["case"], shown.file["item"].get("result")
     is_waiting = case["decision"] == "approved" and not case["delivered_by"] and case["papers"] != "result-under-way"
@@ -178,11 +187,15 @@ def _fetch(shown: Shown) -> NextStep | None:
     if is_replaced(shown.file):
         return NextStep(shown.translate("next.replaced", name=shown.translate.pick(result["name"])), is_wish=True)
     there = shown.file["result"]
+    if there and there.get("status") == "revoked":
+        return NextStep(shown.translate("result.no-more"), is_wish=True)
     is_download = "download" in result.get("delivery", ())
     if there and there.get("has_file") and not result["electronic"] and is_download and case.get("collection") != READY:
         # a kiosk redirects this to the page of the result, which says where to get the file
         return NextStep(shown.translate("result-file.ready"), shown.translate("result-file.get"), "/result/file")
     button = shown.translate(f"result.see-{there['form']}") if there else ""
+    if there and there["form"] == "certificate" and case.get("collection") == UNANNOUNCED:
+        return NextStep(shown.translate("licence.issued"), button, "/result", is_wish=True)
     if (collection := case.get("collection")) in NOTHING_TO_COLLECT:
         return NextStep(shown.translate(f"collection.{collection}"), button, "/result", is_wish=True)
     if result.get("delivery") == ["post"] and not result["electronic"]:
@@ -234,6 +247,7 @@ _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _come,
     _bring_photo,
     _consent,
+    _renew,
     _fetch,
     _read_refusal,
     _object,

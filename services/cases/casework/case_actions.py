@@ -9,6 +9,7 @@ from typing import Any
 from chassis.db import feature_gates
 from chassis.domain.case_responses import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
+from onehall.contracts.questions import held_licence
 from services.cases.casework import dependent_parts
 from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.consultations import commands as consultations
@@ -78,7 +79,7 @@ def act_on_case(
     parsed = action_details.read(details)
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
-    form = _unmasked(tx, item, case, form)
+    form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
     assignable_officers.remember(tx)
     unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
     if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
@@ -114,7 +115,7 @@ def act_on_case(
         if action == REOPEN:
             require_second_officer(tx, case, REOPEN, is_mistake=True)
             change = issuance.reopen(tx, item, change)
-        approval = require_approval(tx, item, case) if action == "approve" else Approval(item)
+        approval = require_approval(tx, item, case, parsed) if action == "approve" else Approval(item)
         granted = require_granted(tx, case, approval.item, parsed) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
         named = outstanding_requests.load_requestable(tx.session, case)
@@ -145,6 +146,14 @@ def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> o
     if isinstance(form, dict) and (masked := handler_id_masking.masked_fields(tx, item)):
         return handler_id_masking.unmask(masked, form, store.load_form(tx.session, case.number))
     return form
+
+
+def _with_licence_choice(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:
+    """A program that corrects a form without naming a licence leaves the choice as it is."""
+    if form is None or not held_licence.is_in(item.description):
+        return form
+    chosen = store.load_form(tx.session, case.number).get(held_licence.QUESTION, held_licence.PAPER)
+    return licence_choices.add_default(tx.actor, item, form, chosen)
 
 
 def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected: object) -> dict[str, Any]:

@@ -13,7 +13,9 @@ from typing import Any, Literal
 from chassis.util import yaml_files
 
 _FILE = Path(__file__).parent / "papers.yaml"
-_IDENTITY_DOCUMENT = re.compile("(?:身份证|护照|驾驶证|签证|[居停]留(?:许可)?证|出入境(?:通行)?证|旅行证)件?》?$")
+_IDENTITY_DOCUMENT = re.compile(
+    "(?:身份证|护照|驾驶证|签证|[居停]留(?:许可)?证|出入境(?:通行)?证|旅行证|定居证)件?》?$"
+)
 
 DocumentKinds = Mapping[str, Mapping[str, Any]]
 

@@ -18,6 +18,8 @@ PUBLIC: Final = "x-public"
 """The keyword of a field that everybody sees who verifies a result."""
 VALID_UNTIL: Final = "valid_until"
 """The granted field with the last day of a result. It is no part of the content, because that day may change."""
+LICENCE_NUMBER: Final = "licence_number"
+"""The granted field that a confirmed family adds, beside `VALID_UNTIL`."""
 
 Fields = dict[str, dict[str, Any]]
 

@@ -17,6 +17,7 @@ from services.cases.core.store import Filing
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
+from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
 from services.cases.filing.route_check import require_route
@@ -67,7 +68,7 @@ def _prepared(
 ) -> Filing:
     offered = require_offered(catalogue, applicant, application, begun, is_joint=False)
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
-    form = validation.as_filed(application.form, offered.validator)
+    form = validation.as_filed(licence_choices.add_default(applicant, offered, application.form), offered.validator)
     canonical = validation.require_valid(form, offered.validator)
     resolved = conditional_documents.resolve(offered.description, form)
     named = attachment_rules.require_named(application.documents)

@@ -19,6 +19,7 @@ from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_codes
+from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
@@ -78,8 +79,9 @@ def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase
     The application may be invalid by now because its item has changed. Raise `InvalidInput` if it could never have been
     valid.
     """
-    validator = tx.item(filed.item, filed.item_version).validator
-    normalized = validation.as_filed(application.form, validator)
+    item = tx.item(filed.item, filed.item_version)
+    validator = item.validator
+    normalized = validation.as_filed(licence_choices.add_default(tx.actor, item, application.form), validator)
     named, declared = attachment_rules.require_named(application.documents), require_codes(application.declarations)
     return digest == digest_of(
         application.item,

@@ -11,7 +11,7 @@ from onehall.contracts.questions.conditional_documents import QUESTION as SITUAT
 from services.cases.catalogue.document_kinds import DocumentType, may_be_printed
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, ItemResult
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
-from services.cases.catalogue.result_fields import VALID_UNTIL
+from services.cases.catalogue.result_fields import LICENCE_NUMBER, UNIQUE, VALID_UNTIL
 from services.cases.catalogue.source.document_compiler import in_long_form
 from services.cases.catalogue.source.question_compiler import defaults
 
@@ -75,6 +75,9 @@ def _compile_licence(
     result = {"code": link.type, "form": "certificate", "electronic": True} | written | {"name": known.name}
     if link.is_handed_back:
         result.setdefault("hand_back", True)
+    if not written.keys() & {"delivery", "electronic"}:
+        # a guide does not say whether there is a paper beside the electronic licence, or when it is ready
+        result.setdefault("collection", "announced")
     # a passport gets its number when it is made, after the approval
     if not known.is_printed or not may_be_printed(known.name["zh-Hans"]):
         return result
@@ -84,12 +87,13 @@ def _compile_licence(
         return result
     asks = dict(defaults()["licence"])
     if known.held_by == "person":
-        # the number of a disability card contains the ID number
-        asks["licence_number"] = asks["licence_number"] | {"identifies": True}
+        # the number of a disability card contains the ID number, and stays when another office issues it again
+        asks[LICENCE_NUMBER] = asks[LICENCE_NUMBER] | {"identifies": True}
+    else:
+        asks[LICENCE_NUMBER] = asks[LICENCE_NUMBER] | {"schema": {UNIQUE: True}}
     if link.is_unlimited or any(key.startswith("valid") for key in written):
         del asks[VALID_UNTIL]
-    # without `complete`, a program's approval would issue a licence that is valid for ever
-    return {"complete": True} | result | {"asks": asks | written.get("asks", {})}
+    return result | {"asks": asks | written.get("asks", {})}
 
 
 def _with_company_questions(source: dict[str, Any], link: ResultLink, links: Links) -> dict[str, Any]:

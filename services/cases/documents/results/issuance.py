@@ -139,6 +139,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         annex=stated_details.select_annex(item, answers),
         collection=case.collection,
         person=holder.find_person(tx, item, case, answers) if is_granted else None,
+        situation=stated_details.name_situation(item, answers) if result.form == domain.DECISION else {},
     )
     if approval.licence:
         result = licences.insert_follower(tx, approval, result, content, {**answers, **decision_input.granted})

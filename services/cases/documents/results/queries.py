@@ -102,8 +102,30 @@ def summary(tx: Transaction, number: str) -> dict[str, Any] | None:
         return None
     result, content = found
     granted = granted_fields(content, tx.item(result.item, result.item_version))
-    shown = {"form": result.form, "decision": result.decision, "status": result.status, "granted": granted}
+    shown: dict[str, Any] = {
+        "form": result.form,
+        "decision": result.decision,
+        "status": result.status,
+        "granted": granted,
+    }
+    if result.valid_until and _is_renewal_offered(tx, result, content):
+        shown["renewal"] = {
+            "item": family.find_renewal_item(tx.catalogue, result),
+            "number": result.document_number,
+            "valid_until": result.valid_until.isoformat(),
+        }
     return shown | {"has_file": True} if result.file_sha256 and result.status == domain.VALID else shown
+
+
+def _is_renewal_offered(tx: Transaction, result: Result, content: Content) -> bool:
+    """The reminder leads to the case. A short permit gets none, and its holder first wants the permit itself."""
+    first = domain.renewable_from(result, tx.item(result.item, result.item_version).description.get("result", {}))
+    today = filing_day(tx.now)
+    if first is None or (first <= result.issued_on and not content.line):
+        return False
+    is_due = first <= today and result.issued_on < today and result.status_on(today) == domain.VALID
+    is_holder = tx.actor.subject == result.holder and tx.actor.mandate is None
+    return is_due and is_holder and family.can_be_renewed(tx.catalogue, result)
 
 
 def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str, Any]:

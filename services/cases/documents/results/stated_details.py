@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from onehall.contracts.questions import Question
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.documents.results.domain import AnnexTable
 
@@ -59,3 +60,11 @@ def _find_other(questions: Mapping[str, Question], name: str, answers: Mapping[s
     if other is None or other.name not in answers or len(other.asked_if.one_of.get(name, ())) != 1:
         return None
     return other if other.asked_if.one_of[name][0] in questions[name].schema.get("x-labels", ()) else None
+
+
+def name_situation(item: ServiceItem, answers: Mapping[str, Any]) -> Mapping[str, str]:
+    """Under the name of its service alone, a cancellation would read as the grant of the licence."""
+    if item.result is None or not item.result.situation_effects or SITUATION not in answers:
+        return {}
+    name: Mapping[str, str] = item.form.questions[SITUATION].schema.get("x-labels", {}).get(str(answers[SITUATION]), {})
+    return name

@@ -31,7 +31,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
     """Return the result for readers of the case. `day` is today's date in the region."""
     granted = granted_in(item.description)
     renewable = domain.renewable_from(result, item.description.get("result", {}))
-    return _public(result, item, day, issuer) | {
+    return _public(result, content, item, day, issuer) | {
         "fields": _with_holder(result, content, item),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
         "renewable_from": renewable.isoformat() if renewable else None,
@@ -57,7 +57,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
     declared = item.description.get("result", {})
     days = declared.get("validity") or find_granted_days(item.description)
     is_on_paper = not (result.file_sha256 and "download" in item.procedure.delivery)
-    return _public(result, item, result.issued_on, issuer) | {
+    return _public(result, content, item, result.issued_on, issuer) | {
         "issuer": asdict(issuer),
         "result": result.id,
         "case": result.number,
@@ -80,7 +80,7 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
     return {
         "form": result.form,
         "name": _name(result, item),
-        "item_name": item.name,
+        "item_name": _name_service(content, item),
         "fields": _with_holder(result, content, item)[:1],
     }
 
@@ -199,7 +199,7 @@ def verified_view(
     A revocation reason such as "false statement" would harm the holder with everybody who has ever seen the
     certificate.
     """
-    return _public(result, item, day, issuer) | {
+    return _public(result, content, item, day, issuer) | {
         "fields": _fields(content, item, is_public=True),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API has had this member since release 0.1
@@ -223,13 +223,13 @@ def download_view(row: Any) -> dict[str, Any]:
     return taken | ({"hall": row.hall} if row.hall else {})
 
 
-def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
+def _public(result: Result, content: Content, item: ServiceItem, day: date, issuer: Issuer) -> dict[str, Any]:
     return {
         "number": result.document_number,
         "form": result.form,
         "decision": result.decision,
         "name": _name(result, item),
-        "item_name": item.name,
+        "item_name": _name_service(content, item),
         "department": result.department,
         # if only the code is known, the gateway finds the name
         "department_name": issuer.name or {},
@@ -257,6 +257,14 @@ def _name(result: Result, item: ServiceItem) -> dict[str, str]:
         name: dict[str, str] = item.description["result"]["name"]
         return name
     return _GRANT if result.decision == "approved" else _REFUSAL
+
+
+def _name_service(content: Content, item: ServiceItem) -> dict[str, str]:
+    names = dict(item.name)
+    for language in names.keys() & content.situation.keys():
+        situation = content.situation[language]
+        names[language] += f" ({situation})" if language == "en" else f"（{situation}）"
+    return names
 
 
 def _time(at: datetime | None) -> str | None:

@@ -92,7 +92,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),
         "documents": offers.add_offers(tx, draft, documents),
         "faults": [
-            *validation.errors_in(answers, item.validator),
+            *validation.errors_in(licence_choices.add_default(tx.actor, item, answers), item.validator),
             *licence_choices.list_faults(tx, item, draft.applicant, answers),
         ],
         "registers": registry_documents,

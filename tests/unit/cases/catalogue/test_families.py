@@ -26,6 +26,7 @@ ISSUES = (("", "issues"),)
         ("注销《中华人民共和国残疾人证》", "注销通知书", "ends cn-disability-card"),
         ("开办餐馆", "食品经营许可证", "issues cn-food-business-licence"),
         ("农机驾驶证核发", "", "issues 农机驾驶证"),
+        ("养蜂证再次注册", "", "renews 养蜂证"),
         ("高龄津贴发放", "", "pays "),
         ("占道许可", "准予决定书", None),
         ("往来港澳通行证旅游签注", "", None),
@@ -61,6 +62,13 @@ def test_an_added_question_keeps_the_last_day_and_a_personal_number_is_not_publi
     assert granted["required"] == ["licence_number", "valid_until", "grade"]
     assert granted["properties"]["licence_number"].keys() & {"x-public", "x-identifies"} == {"x-identifies"}
     assert rules.errors_of([item]) == []
+
+
+def test_a_licence_has_its_own_number_and_promises_no_paper():
+    links = Links(results={"first": ResultLink(ISSUES, "cn-food-business-licence")})
+    result = compile_item(GUIDE, "first", online=True, links=links)["result"]
+    assert result["granted"]["properties"]["licence_number"]["x-unique"]
+    assert (result["collection"], result.get("complete")) == ("announced", None)
 
 
 def test_the_own_result_is_optional_only_where_it_is_issued_and_a_new_situation_only_decides():

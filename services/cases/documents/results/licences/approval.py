@@ -16,7 +16,7 @@ from onehall.contracts.approval_warnings import HOLDS_LICENCE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
-from services.cases.catalogue.result_fields import PUBLIC, VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import LICENCE_NUMBER, PUBLIC, VALID_UNTIL, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, holder, store
@@ -24,10 +24,16 @@ from services.cases.documents.results.domain import Content, Licence, Result
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.stated_details import update_annex
+from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case
 
 _OF_DOCUMENT: Final = ("photo", "valid_months", "validity", "annex", "replaces_by")
 _MAX_WARNINGS: Final = 3
+_LAST_DAY: Final = {
+    "type": "string",
+    "format": "date",
+    "x-title": {"zh-Hans": "有效期至", "zh-Hant": "有效期至", "en": "Valid until"},
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,13 +52,27 @@ class Approval:
         return self.licence.content.line or self.licence.result.id
 
 
-def require_approval(tx: Transaction, item: ServiceItem, case: Case) -> Approval:
+def require_approval(tx: Transaction, item: ServiceItem, case: Case, sent: Details) -> Approval:
     """Lock and check the chosen licence. Raise `InvalidInput` if the case can no longer act on it."""
     if item.result is None or item.result.effect is None:
         return Approval(item)
     answers = cases.load_form(tx.session, case.number)
     store.lock_certificates(tx.session, case.applicant, item.result.code)
-    return plan(tx, item, answers, choices.require_choice(tx, item, case, answers))
+    return _fit_to_program(plan(tx, item, answers, choices.require_choice(tx, item, case, answers)), sent)
+
+
+def _fit_to_program(approval: Approval, sent: Details) -> Approval:
+    """A program that was written before the service joined a family sends no number, and perhaps no last day. It goes
+    on issuing decisions, because a certificate without these would be valid for ever. Pages send `confirmed`."""
+    declared = approval.item.description["result"]
+    given = sent.granted or {}
+    required = declared.get("granted", {}).get("required", ())
+    lacking = {LICENCE_NUMBER, VALID_UNTIL}.intersection(required).difference(given)
+    if not lacking or LICENCE_NUMBER in given or sent.confirmed is not None or declared.get("complete"):
+        return approval
+    granted = declared["granted"] | {"required": [name for name in required if name not in lacking]}
+    decision = declared | {"granted": granted, "electronic": False}
+    return replace(approval, item=ServiceItem(approval.item.description | {"result": decision}))
 
 
 def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence: Licence | None) -> Approval:
@@ -67,7 +87,7 @@ def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence
         declared |= {"code": domain.DECISION, "form": "decision", "electronic": False}
         return Approval(ServiceItem(item.description | {"result": declared}), effect, licence)
     if licence is None:
-        return Approval(item, effect)
+        return Approval(_ask_last_day(item, answers) if effect == "replaces" else item, effect)
     granted = granted_in(item.description)
     kept = values.carry(
         apply_answers(tx, item, licence, answers), values.list_fields(item, without=item.form.questions)
@@ -80,6 +100,19 @@ def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence
         required = [name for name in declared["granted"].get("required", ()) if name not in optional]
         declared["granted"] = declared["granted"] | {"required": required}
     return Approval(ServiceItem(item.description | {"result": declared}), effect, licence, kept)
+
+
+def _ask_last_day(item: ServiceItem, answers: Mapping[str, Any]) -> ServiceItem:
+    """A changed licence keeps its last day. Of one on paper, only the officer can read it, unless the form asks."""
+    declared = item.description["result"]
+    is_unanswered = "validity" in declared and declared["validity"]["until"] not in answers
+    if not (is_unanswered or "valid_months" in declared) or VALID_UNTIL in granted_in(item.description):
+        return item
+    granted = dict(declared.get("granted", {}))
+    granted["properties"] = granted.get("properties", {}) | {VALID_UNTIL: _LAST_DAY}
+    granted["required"] = [*granted.get("required", ()), VALID_UNTIL]
+    without_period = {key: value for key, value in declared.items() if key != "valid_months"}
+    return ServiceItem(item.description | {"result": without_period | {"granted": granted}})
 
 
 def _keeps_last_day(effect: Effect | None, licence: Licence) -> bool:
@@ -103,7 +136,13 @@ def apply_answers(tx: Transaction, item: ServiceItem, licence: Licence, answers:
 def list_warnings(tx: Transaction, approval: Approval, item: ServiceItem, case: Case) -> Iterator[str]:
     """Warn of licences that stay valid although the applicant may have meant them."""
     is_second = approval.effect == "issues" and item.result is not None and item.result.is_one_per_holder
-    if is_second or (approval.effect in ACTS_ON_HELD and approval.licence is None):
+    has_no_choice = approval.effect in ACTS_ON_HELD and approval.licence is None
+    if approval.effect is None and item.code in tx.catalogue:
+        # a case that was filed before its family was confirmed could name no licence
+        item = tx.catalogue.get(item.code)
+        if item.result and item.result.acts_on_held:
+            has_no_choice = item.result.effect_for(cases.load_form(tx.session, case.number)) in ACTS_ON_HELD
+    if is_second or has_no_choice:
         for licence in choices.list_valid(tx, item, case.applicant)[:_MAX_WARNINGS]:
             yield f"{HOLDS_LICENCE}:{licence.result.document_number}"
 
@@ -153,6 +192,9 @@ def _find_first_day(approval: Approval, before: Result, result: Result) -> date 
 def _find_last_day(approval: Approval, licence: Licence, result: Result) -> date | None:
     before = licence.result.valid_until
     months = approval.item.description["result"].get("valid_months")
+    if approval.effect == "renews" and months is None and result.form == domain.DECISION:
+        # the new last day is only on the paper, and a decision without one claims none
+        return None
     if _keeps_last_day(approval.effect, licence) or months is None:
         # a renewal for which nobody has given a day must not make a licence unlimited
         return before

@@ -24,7 +24,7 @@ from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.for_licence import begin_for_licence
 from services.cases.filing.drafts.queries import get_draft
 from services.cases.filing.drafts.renewal import renew_certificate
-from services.cases.filing.submission import submit_case, submit_draft
+from services.cases.filing.submission import find_filed, submit_case, submit_draft
 from tests.support.cases.transactions import ID_NUMBER, opened
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -215,7 +215,7 @@ def test_the_choice_fills_the_form_and_replaces_the_upload(office):
 def test_a_licence_on_paper_needs_the_number_and_the_last_day_and_ends_no_other(office):
     held = office.issue()
     change = office.file("pond-change")
-    assert refusal(office.act, change, "approve", granted={}) == [("required", True)] * 2
+    assert refusal(office.act, change, "approve", granted={}, confirmed=[]) == [("required", True)] * 2
     granted = {"licence_number": f"纸{change}", "valid_until": LAST_DAY}
     warning = f"holds-licence:{held}-1"
     assert refusal(office.act, change, "approve", granted=granted, confirmed=["unverified"]) == [("confirm", warning)]
@@ -228,7 +228,9 @@ def test_the_page_of_a_licence_and_its_reminder_lead_to_the_renewal(office):
     other = office.issue("西塘")
     offered = office.do(get_certificate, f"{licence}-1")["services"]
     assert [entry["code"] for entry in offered] == ["pond-change", "pond-renew", "pond-end"]
+    assert "renewal" not in office.do(get_case_file, licence)["result"]
     office.now += timedelta(days=350)
+    assert office.do(get_case_file, licence)["result"]["renewal"]["item"] == "pond-renew"
     renamed = ACCOUNT | {"name": "李芳"}
     draft = office.do(renew_certificate, f"{licence}-1", renamed)["draft"]
     assert office.do(begin_for_licence, f"{licence}-1", "pond-renew", renamed)["draft"] == draft
@@ -253,6 +255,7 @@ def test_each_situation_has_its_own_effect(cases_database):
     ended = office.approve("pond", licence, situation="end")
     assert office.statuses(licence) == ["revoked"]
     assert (office.do(get_result, ended)["form"], office.states(ended)["位置"]) == ("decision", "东塘")
+    assert office.do(get_result, ended)["item_name"]["zh-Hans"] == "pond（注销）"
 
 
 def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_day(cases_database, monkeypatch):
@@ -260,6 +263,7 @@ def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_d
     office = Office(cases_database, before)
     old = office.approve("pond", None)
     office.approve("pond-end", None)
+    pending = office.file("pond-end")
     printed = office.do(get_result, old)
     linked = [replace(item, description=item.description | {"version": 2}) for item in FAMILY]
     versions = {(item.code, item.version): item for item in (*before, *linked)}
@@ -268,6 +272,7 @@ def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_d
     assert office.do(get_result, old)["fields"] == printed["fields"]
     assert office.choices("pond-end") == {f"{old}-1"}
     assert refusal(office.approve, "pond-change", old) == [("required", True)] * 2
+    assert refusal(office.act, pending, "approve", confirmed=["unverified"]) == [("confirm", f"holds-licence:{old}-1")]
     office.approve("pond-end", old)
     assert office.statuses(old) == ["revoked"]
 
@@ -318,3 +323,41 @@ def test_the_office_may_grant_less_than_the_change_asks_for(cases_database, gran
     changed = office.file("pond-change", licence, q1="20亩")
     office.act(changed, "approve", granted=granted)
     assert office.states(changed)["面积"] == stated
+
+
+def test_a_program_that_names_no_licence_files_for_one_on_paper(office):
+    held = office.issue()
+    office.holder = replace(office.holder, client="app")
+    form = dict(office.catalogue.get("pond-end").description["example"])
+    del form["held_licence"]
+    application = Application("pond-end", form, idempotency_key="once")
+    on_paper = office.do(submit_case, prepare_filing(office.catalogue, office.holder, application))["number"]
+    assert office.do(find_filed, application)["number"] == on_paper
+    for number, choice in ((on_paper, None), (office.file("pond-end", held), f"{held}-1")):
+        office.act(number, "request_correction")
+        office.do(act_on_case, number, "correct", form=form)
+        assert office.do(get_case_file, number)["licence"]["number"] == choice
+
+
+@pytest.mark.parametrize("sent", [{}, {"granted": {}}])
+def test_a_program_that_sends_no_number_or_last_day_issues_a_decision_and_no_unlimited_licence(cases_database, sent):
+    office = Office(cases_database, [FAMILY[0], service("pond-renew", LICENCE | {"effect": "renews", "asks": GRANTED})])
+    held = office.issue()
+    for number in (office.file("pond"), office.file("pond-renew", held)):
+        office.act(number, "approve", **sent)
+        result = office.do(get_result, number)
+        assert (result["form"], result["has_validity"]) == ("decision", False)
+        assert f"{number}-1" in office.choices("pond-renew")
+    assert office.statuses(held) == ["superseded"]
+
+
+@pytest.mark.parametrize("validity", [{"valid_months": 60}, {"validity": {"until": "until"}}])
+def test_a_changed_paper_licence_gets_neither_a_new_period_nor_an_unlimited_one(cases_database, validity):
+    situations = [{"code": "change", "name": "变更"}, {"code": "new", "name": "新办"}]
+    asks = {"鱼塘": {"until": {"title": "使用到", "kind": "date", "if": {"situation": "new"}}}}
+    result = LICENCE | validity | {"effect": "issues", "situation_effects": {"change": "replaces"}}
+    office = Office(cases_database, [service("pond", result, asks=asks, situations=situations)])
+    change = office.file("pond")
+    assert refusal(office.act, change, "approve", granted={}, confirmed=["unverified"]) == [("required", True)]
+    office.act(change, "approve", granted={"valid_until": LAST_DAY})
+    assert office.do(get_result, change)["valid_until"] == LAST_DAY

@@ -119,3 +119,16 @@ def test_paper_result_shows_where_to_collect_it() -> None:
     step = found(GRANTED, result=None)
     assert step is not None
     assert (step.is_fetched_at, step.button) == (True, "")
+
+
+def test_a_cancelled_licence_is_not_ready_for_collection() -> None:
+    step = found(GRANTED, result={"form": "certificate", "decision": "approved", "status": "revoked"})
+    assert step == NextStep(CATALOGUES["en"]("result.no-more"), is_wish=True)
+
+
+def test_a_licence_that_ends_soon_is_renewed_from_its_case() -> None:
+    renewal = {"item": "renewal", "number": "OH-1-1", "valid_until": "2027-03-01"}
+    step = found(GRANTED, result={"form": "certificate", "decision": "approved", "renewal": renewal})
+    assert step is not None
+    assert step.is_renewal
+    assert "1 March 2027" in step.text
