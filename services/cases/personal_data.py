@@ -162,6 +162,7 @@ TABLES: Final[Tables] = {
     # Nothing about citizens
     "abandoned_seals": NotPersonal(),
     "agreements": NotPersonal(),
+    "automatic_stops": NotPersonal(),
     "blank_forms": NotPersonal(staff="added_by"),
     "calendar_in_force": NotPersonal(),
     "case_figures": NotPersonal(),

@@ -184,6 +184,10 @@ CREATE TABLE attachments (
     CONSTRAINT attachments_status_check CHECK ((status = ANY (ARRAY['uploading'::text, 'received'::text, 'clean'::text, 'refused'::text, 'abandoned'::text])))
 );
 
+CREATE TABLE automatic_stops (
+    item text NOT NULL
+);
+
 CREATE TABLE blank_forms (
     id uuid NOT NULL,
     item text NOT NULL,
@@ -364,6 +368,8 @@ CREATE TABLE cases (
     call_task text,
     collection text,
     is_for_township boolean DEFAULT false NOT NULL,
+    is_automatic boolean DEFAULT false NOT NULL,
+    referral_reasons text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1357,7 +1363,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0117');
+INSERT INTO alembic_version VALUES ('0118');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1401,6 +1407,9 @@ ALTER TABLE ONLY alembic_version
 
 ALTER TABLE ONLY attachments
     ADD CONSTRAINT attachments_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY automatic_stops
+    ADD CONSTRAINT automatic_stops_pkey PRIMARY KEY (item);
 
 ALTER TABLE ONLY blank_forms
     ADD CONSTRAINT blank_forms_pkey PRIMARY KEY (id);
@@ -1791,6 +1800,8 @@ CREATE INDEX case_reservations_of_officer ON case_reservations USING btree (offi
 CREATE INDEX case_staff_of_department ON case_staff USING btree (department, seen_at);
 
 CREATE INDEX cases_appointed ON cases USING btree (appointment_on) WHERE (appointment_on IS NOT NULL);
+
+CREATE INDEX cases_automatic ON cases USING btree (department, number) WHERE is_automatic;
 
 CREATE INDEX cases_awaiting_applicant ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL));
 
