@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import date
 from functools import cached_property
 from typing import Any, Final, Self
 
@@ -57,6 +58,12 @@ class Hall:
 
     def hosts(self, department: str) -> bool:
         return not self.is_closed and (not self.departments or department in self.departments)
+
+    def is_closed_on(self, day: date) -> bool:
+        """Whether this is a closed day of all lines. A weekend or a holiday is none."""
+        closures = [line["opening"].get("closed", ()) for line in self.lines.values()]
+        iso_day = day.isoformat()
+        return bool(closures) and all(any(first <= iso_day <= last for first, last in days) for days in closures)
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,8 +136,11 @@ def _hall(entry: city.Hall) -> Hall:
     region = RegionCode(entry["region"])
     departments = tuple(entry.get("departments", ()))
     lines = {line["letter"]: line.copy() for line in entry.get("lines", ())}
+    opening = entry.get("opening") or city.OpeningHours(periods=[])
     for line in lines.values():
-        line.setdefault("opening", entry.get("opening") or {"periods": []})
+        own = line.setdefault("opening", opening)
+        if own is not opening and "closed" in opening:
+            line["opening"] = {"periods": own["periods"], "closed": [*own.get("closed", ()), *opening["closed"]]}
     return Hall(
         entry["code"],
         region.county,

@@ -24,6 +24,7 @@ _WEBHOOKS = table(
     column("secret", LargeBinary),
     column("former_secret", LargeBinary),
 )
+_TICKETS = table("tickets", column("id", UUID(as_uuid=False)), column("caller", LargeBinary))
 _DRAFTS = table("drafts", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _FILES = table(
     "attachments", column("id", UUID(as_uuid=False)), column("name", LargeBinary), column("metadata", LargeBinary)
@@ -45,6 +46,7 @@ OF_WEBHOOK_KEY: Final = (
 
 OF_CASES_KEY: Final = (
     EncryptedColumn(_DRAFTS, "content", "id", encryption.DRAFTS, associated_data=_by_id),
+    EncryptedColumn(_TICKETS, "caller", "id", encryption.CALLERS, associated_data=_by_id),
     EncryptedColumn(_FILES, "name", "id", encryption.FILES, associated_data=_by_id),
     # needed only until the upload is complete
     EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),

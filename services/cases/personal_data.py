@@ -49,7 +49,9 @@ TABLES: Final[Tables] = {
     "declined_offers": Personal(
         "subject", merge=DELETE, closing=DELETE, export="declined_offers", retention=WITH_ACCOUNT
     ),
-    "tickets": Personal("account", merge=MOVE, closing=DELETE, export="tickets", retention=timedelta(days=30)),
+    "tickets": Personal(
+        "account", merge=MOVE, closing=DELETE, export="tickets", retention=timedelta(days=30), mentions="agent"
+    ),
     "schedule": (
         Personal(
             "key data",

@@ -10,6 +10,7 @@ from typing import Final
 
 from chassis.crypto.encryption import DataCipher, derive
 
+CALLERS: Final = "onehall.cases.callers"
 DRAFTS: Final = "onehall.cases.drafts"
 FILES: Final = "onehall.cases.files"
 FILERS: Final = "onehall.cases.filers"
@@ -49,6 +50,7 @@ class AnswerHashes:
 
 @dataclass(frozen=True, slots=True)
 class Ciphers:
+    callers: DataCipher
     drafts: DataCipher
     files: DataCipher
     filers: DataCipher
@@ -66,6 +68,7 @@ class Ciphers:
 def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
     """Return the ciphers. `other_key` is the next or the previous key during a key rotation."""
     return Ciphers(
+        callers=DataCipher(key, CALLERS, other_key),
         drafts=DataCipher(key, DRAFTS, other_key),
         files=DataCipher(key, FILES, other_key),
         filers=DataCipher(key, FILERS, other_key),

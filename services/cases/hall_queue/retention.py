@@ -15,7 +15,7 @@ from services.cases.hall_queue.store import counters, tickets
 
 ANONYMIZE: Final = "hall-day-anonymize"
 RETENTION: Final = timedelta(days=30)
-_ANONYMOUS: Final = {"account": None, "draft": None, "case_number": None, "code": None, "priority": False}
+_ANONYMOUS: Final = {**dict.fromkeys(("account", "agent", "caller", "draft", "case_number", "code")), "priority": False}
 
 
 def end_day(session: Session, due: Due) -> None:
@@ -38,6 +38,7 @@ def forget_account(session: Session, account: str) -> None:
     for ticket in _lock_bookings(session, account):
         store.change(session, ticket, state="cancelled")
     session.execute(tickets.update().filter_by(account=account).values(_ANONYMOUS))
+    session.execute(tickets.update().filter_by(agent=account).values(agent=None))
 
 
 def merge_accounts(session: Session, previous: str, account: str) -> None:
@@ -50,6 +51,7 @@ def merge_accounts(session: Session, previous: str, account: str) -> None:
             )
         seen.add((ticket.hall, ticket.line))
     session.execute(tickets.update().filter_by(account=previous).values(account=account))
+    session.execute(tickets.update().filter_by(agent=previous).values(agent=account))
 
 
 def _lock_bookings(session: Session, *accounts: str) -> list[store.Ticket]:

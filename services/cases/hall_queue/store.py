@@ -14,6 +14,7 @@ from sqlalchemy import (
     Date,
     DateTime,
     Integer,
+    LargeBinary,
     MetaData,
     Table,
     Text,
@@ -46,6 +47,11 @@ tickets = Table(
     "tickets",
     _metadata,
     Column("id", Uuid(as_uuid=False), primary_key=True),
+    Column("agent", Text),
+    Column("caller", LargeBinary),
+    Column("conflict", Text),
+    Column("needs_call", Boolean),
+    Column("moves", Integer),
     Column("day", Date),
     *(Column(name, Text) for name in ("hall", "line", "state", "number", "code", "machine_key")),
     *(Column(name, Text) for name in ("account", "item", "draft", "case_number")),
@@ -96,6 +102,14 @@ class Ticket:
     starts_at: datetime | None = None
     code: str | None = None
     account: str | None = None
+    agent: str | None = None
+    """The relative or the company's member who has booked for `account`."""
+    caller: bytes | None = None
+    """The encrypted name and phone number of somebody without an account."""
+    conflict: str | None = None
+    """Why the hall has cancelled the booking."""
+    needs_call: bool = False
+    moves: int = 0
     item: str | None = None
     draft: str | None = None
     case_number: str | None = None

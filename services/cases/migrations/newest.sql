@@ -1284,7 +1284,12 @@ CREATE TABLE tickets (
     serving_at timestamp with time zone,
     ended_at timestamp with time zone,
     machine_key text,
-    revision integer DEFAULT 0 NOT NULL
+    revision integer DEFAULT 0 NOT NULL,
+    agent text,
+    caller bytea,
+    conflict text,
+    needs_call boolean DEFAULT false NOT NULL,
+    moves integer DEFAULT 0 NOT NULL
 );
 
 CREATE TABLE unique_checks (
@@ -1363,7 +1368,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0118');
+INSERT INTO alembic_version VALUES ('0119');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1936,6 +1941,8 @@ CREATE INDEX subscriptions_of_owner ON subscriptions USING btree (owner, name, c
 CREATE INDEX subscriptions_to_end ON subscriptions USING btree (ends_at) WHERE (ended_at IS NULL);
 
 CREATE INDEX tickets_of_account ON tickets USING btree (account) WHERE (account IS NOT NULL);
+
+CREATE INDEX tickets_of_agent ON tickets USING btree (agent) WHERE (agent IS NOT NULL);
 
 CREATE INDEX tickets_of_day ON tickets USING btree (hall, day, state);
 
