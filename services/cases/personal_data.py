@@ -192,6 +192,7 @@ TABLES: Final[Tables] = {
     "finished_releases": NotPersonal(),
     "former_filters": NotPersonal(),
     "hall_days": NotPersonal(),
+    "kiosks": NotPersonal(),
     "guide_imports": NotPersonal(staff="created_by"),
     "imported_guides": NotPersonal(),
     "item_draft_history": NotPersonal(),

@@ -450,7 +450,9 @@ CREATE TABLE counters (
     number integer NOT NULL,
     clerk text NOT NULL,
     lines text[] NOT NULL,
-    ticket uuid
+    ticket uuid,
+    state text DEFAULT 'open'::text NOT NULL,
+    active_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE TABLE decision_figures (
@@ -762,7 +764,8 @@ CREATE TABLE hall_days (
     version integer DEFAULT 1 NOT NULL,
     numbers jsonb DEFAULT '{}'::jsonb NOT NULL,
     calls jsonb DEFAULT '{}'::jsonb NOT NULL,
-    closed boolean DEFAULT false NOT NULL
+    closed boolean DEFAULT false NOT NULL,
+    visits jsonb DEFAULT '{}'::jsonb NOT NULL
 );
 
 CREATE TABLE history (
@@ -890,6 +893,14 @@ CREATE TABLE joint_parts (
     documents jsonb DEFAULT '{}'::jsonb NOT NULL,
     CONSTRAINT joint_parts_check CHECK (((form IS NULL) <> ((number IS NULL) AND (withdrawn_at IS NULL)))),
     CONSTRAINT joint_parts_check1 CHECK (((number IS NULL) OR (withdrawn_at IS NULL)))
+);
+
+CREATE TABLE kiosks (
+    hall text NOT NULL,
+    device text NOT NULL,
+    first_used_at timestamp with time zone NOT NULL,
+    last_used_at timestamp with time zone NOT NULL,
+    revoked_at timestamp with time zone
 );
 
 CREATE TABLE open_figures (
@@ -1289,7 +1300,9 @@ CREATE TABLE tickets (
     caller bytea,
     conflict text,
     needs_call boolean DEFAULT false NOT NULL,
-    moves integer DEFAULT 0 NOT NULL
+    moves integer DEFAULT 0 NOT NULL,
+    counter_label text,
+    recalled_at timestamp with time zone
 );
 
 CREATE TABLE unique_checks (
@@ -1368,7 +1381,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0119');
+INSERT INTO alembic_version VALUES ('0120');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1625,6 +1638,9 @@ ALTER TABLE ONLY joint_parts
 
 ALTER TABLE ONLY joint_parts
     ADD CONSTRAINT joint_parts_pkey PRIMARY KEY (joint, item);
+
+ALTER TABLE ONLY kiosks
+    ADD CONSTRAINT kiosks_pkey PRIMARY KEY (hall, device);
 
 ALTER TABLE ONLY open_figures_counted
     ADD CONSTRAINT open_figures_counted_pkey PRIMARY KEY (id);

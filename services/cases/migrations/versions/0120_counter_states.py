@@ -1,0 +1,32 @@
+"""Add the state of counters, the measured length of visits, and paired kiosks."""
+
+from alembic import op
+
+revision = "0120"
+down_revision = "0119"
+
+
+def upgrade() -> None:
+    op.execute(
+        """
+        ALTER TABLE hall_days ADD COLUMN visits jsonb NOT NULL DEFAULT '{}';
+        ALTER TABLE counters ADD COLUMN state text NOT NULL DEFAULT 'open',
+            ADD COLUMN active_at timestamptz NOT NULL DEFAULT now();
+        ALTER TABLE tickets ADD COLUMN counter_label text, ADD COLUMN recalled_at timestamptz;
+        CREATE TABLE kiosks (
+            hall text, device text, first_used_at timestamptz NOT NULL, last_used_at timestamptz NOT NULL,
+            revoked_at timestamptz, PRIMARY KEY (hall, device)
+        )
+        """
+    )
+
+
+def downgrade() -> None:
+    op.execute(
+        """
+        DROP TABLE kiosks;
+        ALTER TABLE tickets DROP COLUMN counter_label, DROP COLUMN recalled_at;
+        ALTER TABLE counters DROP COLUMN state, DROP COLUMN active_at;
+        ALTER TABLE hall_days DROP COLUMN visits
+        """
+    )
