@@ -35,6 +35,7 @@ _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _STEPS = table("step_records", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _FORM_VERSIONS = table("case_form_versions", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_OFFERS = table("offers", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
@@ -56,6 +57,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
     EncryptedColumn(_STEPS, "content", "id", encryption.STEPS, associated_data=_by_id),
     EncryptedColumn(_FORM_VERSIONS, "content", "id", encryption.FORM_VERSIONS, associated_data=_by_id),
+    EncryptedColumn(_OFFERS, "content", "id", encryption.OFFERS, associated_data=_by_id),
     EncryptedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, associated_data=_by_id),
     EncryptedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, associated_data=_by_id),
     # needed only until the registry has responded

@@ -49,6 +49,18 @@ TABLES: Final[Tables] = {
     "declined_offers": Personal(
         "subject", merge=DELETE, closing=DELETE, export="declined_offers", retention=WITH_ACCOUNT
     ),
+    # The list is the department's, so closing an account only clears the column.
+    "offers": (
+        Personal(
+            "account",
+            merge=MOVE,
+            closing=DELETE,
+            export="offers",
+            retention=Keep("with its case, or else until 90 days after the list's last day"),
+            mentions="cancelled_by",
+        ),
+        Unowned("90 days after the list's last day, unless a case has used the row"),
+    ),
     "tickets": Personal(
         "account", merge=MOVE, closing=DELETE, export="tickets", retention=timedelta(days=30), mentions="agent"
     ),
@@ -199,6 +211,7 @@ TABLES: Final[Tables] = {
     "item_drafts": NotPersonal(staff="authors saved_by review"),
     "item_scheduled_changes": NotPersonal(staff="authors review"),
     "item_versions": NotPersonal(),
+    "offer_lists": NotPersonal(staff="uploaded_by approved_by cancelled_by"),
     "open_figures": NotPersonal(),
     "open_figures_counted": NotPersonal(),
     "published_items": NotPersonal(),

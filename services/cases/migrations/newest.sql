@@ -903,6 +903,34 @@ CREATE TABLE kiosks (
     revoked_at timestamp with time zone
 );
 
+CREATE TABLE offer_lists (
+    id uuid NOT NULL,
+    item text NOT NULL,
+    item_version integer NOT NULL,
+    title text NOT NULL,
+    last_day date NOT NULL,
+    status text NOT NULL,
+    row_count integer NOT NULL,
+    totals jsonb NOT NULL,
+    uploaded_by text NOT NULL,
+    uploaded_at timestamp with time zone NOT NULL,
+    approved_by text,
+    approved_at timestamp with time zone,
+    cancelled_by text
+);
+
+CREATE TABLE offers (
+    id uuid NOT NULL,
+    list uuid NOT NULL,
+    line integer NOT NULL,
+    key_hash text NOT NULL,
+    key_id text NOT NULL,
+    content bytea NOT NULL,
+    account text,
+    number text,
+    cancelled_by text
+);
+
 CREATE TABLE open_figures (
     department text NOT NULL,
     region text NOT NULL,
@@ -1381,7 +1409,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0120');
+INSERT INTO alembic_version VALUES ('0121');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1641,6 +1669,18 @@ ALTER TABLE ONLY joint_parts
 
 ALTER TABLE ONLY kiosks
     ADD CONSTRAINT kiosks_pkey PRIMARY KEY (hall, device);
+
+ALTER TABLE ONLY offer_lists
+    ADD CONSTRAINT offer_lists_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY offers
+    ADD CONSTRAINT offers_key_hash_list_key UNIQUE (key_hash, list);
+
+ALTER TABLE ONLY offers
+    ADD CONSTRAINT offers_list_line_key UNIQUE (list, line);
+
+ALTER TABLE ONLY offers
+    ADD CONSTRAINT offers_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY open_figures_counted
     ADD CONSTRAINT open_figures_counted_pkey PRIMARY KEY (id);
@@ -1902,6 +1942,10 @@ CREATE INDEX joint_cases_of_applicant ON joint_cases USING btree (applicant, num
 
 CREATE INDEX joint_part_history_of_part ON joint_part_history USING btree (joint, item);
 
+CREATE INDEX offers_account ON offers USING btree (account) WHERE (account IS NOT NULL);
+
+CREATE UNIQUE INDEX offers_number ON offers USING btree (number) WHERE (number IS NOT NULL);
+
 CREATE INDEX opinions_of_case ON opinions USING btree (number, asked_at);
 
 CREATE INDEX opinions_wanted ON opinions USING btree (department, until) WHERE (ended_at IS NULL);
@@ -2082,6 +2126,9 @@ ALTER TABLE ONLY joint_parts
 
 ALTER TABLE ONLY joint_parts
     ADD CONSTRAINT joint_parts_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY offers
+    ADD CONSTRAINT offers_list_fkey FOREIGN KEY (list) REFERENCES offer_lists(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY opinions
     ADD CONSTRAINT opinions_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
