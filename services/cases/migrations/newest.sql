@@ -199,7 +199,8 @@ CREATE TABLE blank_forms (
     length integer,
     media_type text,
     sha256 text,
-    discard_at timestamp with time zone
+    discard_at timestamp with time zone,
+    copy_of uuid
 );
 
 CREATE TABLE calendar_in_force (
