@@ -1410,7 +1410,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0121');
+INSERT INTO alembic_version VALUES ('0122');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

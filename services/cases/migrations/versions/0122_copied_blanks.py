@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0121"
-down_revision = "0120"
+revision = "0122"
+down_revision = "0121"
 
 
 def upgrade() -> None:
