@@ -61,6 +61,7 @@ class CaseView(TypedDict):
     question: NotRequired[str]
     step_ends_from: NotRequired[str]
     collection: NotRequired[str]
+    is_automatic: NotRequired[bool]
     # whom the case is about
     named: NotRequired[str | None]
     # for staff and departments' systems
@@ -302,6 +303,7 @@ class CallView(TypedDict):
 class StaffFields(TypedDict):
     """The fields of a `CaseFile` that are empty or absent for readers who are not staff."""
 
+    referral_reasons: NotRequired[list[str]]
     choices: dict[str, Any]
     notes: list[dict[str, Any]]
     assigned: str | None

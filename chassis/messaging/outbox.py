@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Sequence
+from dataclasses import replace
 
 from sqlalchemy import text
 
@@ -32,6 +33,10 @@ _INSERT_ALL = Prepared(
         AS added (event_id, subject, sequence, routing_key, body)
     """,
 )
+
+_OWN = "created_at = now() AND position IS NULL AND subject = :subject AND sequence = :sequence"
+_LOAD_OWN = Prepared("own_event", f"SELECT body FROM outbox WHERE {_OWN}")  # noqa: S608
+_AMEND = Prepared("amend_event", f"UPDATE outbox SET body = :body WHERE {_OWN}")  # noqa: S608
 
 _SUCCESSORS = "successors"
 _OLDEST = text("SELECT extract(epoch FROM now() - created_at) FROM outbox WHERE position IS NULL ORDER BY id LIMIT 1")
@@ -82,6 +87,13 @@ def add(
             "body": envelope.to_json(),
         },
     )
+
+
+def amend(session: Session, event: Event, *, sequence: int) -> None:
+    """Replace the data of an event that this transaction has added, and that nobody else can have seen yet."""
+    key = {"subject": event.subject, "sequence": sequence}
+    envelope = Envelope.from_json(_LOAD_OWN.execute(session, key).scalar_one())
+    _AMEND.execute(session, key | {"body": replace(envelope, data=event).to_json()})
 
 
 def add_alone(session: Session, events: Sequence[Event], actor: Actor) -> None:

@@ -353,6 +353,9 @@ class Item(BaseModel):
         default=None, description="wholly online, checked online and finished in person, or at a counter only"
     )
     agents: bool | None = Field(default=None, description="false if nobody may apply for another person")
+    automatic: dict[str, Any] | None = Field(
+        default=None, description="present if a case in which everything is proved is approved at its filing"
+    )
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )

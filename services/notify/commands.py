@@ -9,7 +9,7 @@ from typing import Any, Final
 from chassis.db.database import Session
 from chassis.util import clock
 from onehall.contracts import security
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.events import (
@@ -18,6 +18,7 @@ from onehall.contracts.events import (
     ApplicantJoined,
     ApplyNow,
     AppointmentNear,
+    CaseAccepted,
     CaseEvent,
     CaseEvidenceAnswered,
     CaseEvidenceOverdue,
@@ -78,6 +79,8 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     if isinstance(event, CaseEvidenceAnswered | CaseEvidenceOverdue) and event.joint != "-":
         # several parts of a joint case wait for one document, and the applicant gets one message
         return
+    if _precedes_automatic_approval(envelope):
+        return
     notice, item = envelope.id, event.item
     if isinstance(event, CaseSubmitted) and event.joint != "-":
         recipients.record_bundle_part(session, event, str(uuid.uuid5(JOINT_FILINGS, event.joint)))
@@ -89,6 +92,13 @@ def notify_applicant(session: Session, envelope: Envelope) -> None:
     text_key, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
     message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
     recipients.add_notification(session, message, NOTIFICATION_CHANNELS)
+
+
+def _precedes_automatic_approval(envelope: Envelope) -> bool:
+    """The applicant then gets only the message about the approval."""
+    if isinstance(envelope.data, CaseSubmitted):
+        return envelope.data.decision != "-"
+    return isinstance(envelope.data, CaseAccepted) and envelope.actor == SYSTEM.role
 
 
 def _revocation(event: CaseEvent) -> str | None:

@@ -327,6 +327,9 @@ class Case(BaseModel):
     handled_by: str | None = Field(description="the department that handles it now")
     answer_by: date | None = Field(description="the last day on which the applicant can answer")
     delivered_by: str | None
+    is_automatic: bool | None = Field(
+        default=None, description="true if its approval was automatic, so that no person has decided it"
+    )
     collection: str | None = Field(
         default=None,
         description="of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or"

@@ -30,12 +30,14 @@ class CaseSubmitted(CaseEvent):
     """The citizen filed a case. `joint` is the joint case that it is a part of, or `-`.
 
     `joint_item` is the item of this joint case if both were filed together. It is `-` for parts that begin later.
+    `decision` is `approved` if the case was approved automatically. The usual events of an approval then follow.
     """
 
     type = "case.submitted"
 
     joint: str = "-"
     joint_item: str = "-"
+    decision: str = "-"
 
 
 class CaseAccepted(CaseEvent):

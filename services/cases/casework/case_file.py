@@ -417,6 +417,7 @@ def _for_staff(
         "parties": list_parties(tx, found, filed_by),
         "applicant_label": get_applicant_label(tx, found, filed_by),
         "unanswered": [] if case.decision else item.list_unanswered(form),
+        "referral_reasons": (case.referral_reasons or "").split(),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),
         "decisions": [

@@ -50,6 +50,7 @@ NEW_KEYS: Final = {
         of_item=(
             *("handling", "agents", "guide.audience", "steps.in_person"),
             *("steps.only_if", "steps.only_within", "steps.only_any", "steps.not_passed"),
+            "automatic",
             "documents.holder",
             "documents.may_be_absent",
             *("result.annex", "result.collection", "result.validity", "documents.only_any"),

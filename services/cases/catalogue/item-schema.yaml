@@ -95,6 +95,14 @@ properties:
   handling: {enum: [online, visit, counter]}
   # false if nobody may apply for another person
   agents: {type: boolean}
+  # applications in which everything is proved are approved at their filing
+  automatic:
+    type: object
+    additionalProperties: false
+    properties:
+      assurance: {enum: [2, 3]}
+      unread: {$ref: "#/$defs/names"}
+      listed: {type: boolean}
   promised_days: {type: integer, minimum: 0, maximum: 3660}
   statutory_days: {type: integer, minimum: 1, maximum: 3660}
   day_unit: {enum: [working, calendar]}

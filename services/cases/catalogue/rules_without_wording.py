@@ -32,6 +32,7 @@ _CHANGES_NO_FORM: Final = (
     "guide",
     "handling",
     "agents",
+    "automatic",
 )
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""

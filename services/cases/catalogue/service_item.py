@@ -10,6 +10,7 @@ from typing import Any
 from chassis.domain import department_codes
 from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
 from onehall.contracts.questions import Document, Form
+from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
@@ -162,6 +163,12 @@ class ServiceItem:
         if "result" not in self.description:
             return None
         return ItemResult.of(self.description["result"])
+
+    @property
+    def automatic(self) -> Automatic | None:
+        if "automatic" not in self.description:
+            return None
+        return Automatic.of(self.description["automatic"])
 
     @cached_property
     def themes(self) -> tuple[str, ...]:

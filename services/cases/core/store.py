@@ -212,7 +212,7 @@ _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history W
 _IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
     *("joint_item", "language", "partner", "agents", "is_identified"),
-    *("stated_code", "stated_company", "is_for_township"),
+    *("stated_code", "stated_company", "is_for_township", "is_automatic", "referral_reasons"),
 )
 """The columns that no action writes after the filing. All others may change."""
 _MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)
@@ -437,6 +437,14 @@ def lock_case(session: Session, number: str) -> Case | None:
 
 def clear_identified(session: Session, number: str) -> None:
     session.execute(update(cases).where(cases.c.number == number).values(is_identified=False))
+
+
+def mark_automatic(session: Session, number: str) -> None:
+    session.execute(update(cases).where(cases.c.number == number).values(is_automatic=True))
+
+
+def save_referral(session: Session, number: str, reasons: Sequence[str]) -> None:
+    session.execute(update(cases).where(cases.c.number == number).values(referral_reasons=" ".join(reasons)))
 
 
 def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any] | None] | None:

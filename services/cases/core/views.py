@@ -49,6 +49,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
     }
     if case.awaits_applicant:
         view["awaits_applicant"] = True
+    if case.is_automatic and case.reopened_at is None:
+        view["is_automatic"] = True
     if case.collection:
         view["collection"] = case.collection
     if case.question:

@@ -28,6 +28,7 @@ from services.cases.documents.requirements.outstanding_requests import waived_in
 from services.cases.documents.results.licences.choices import require_choice
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
+from services.cases.filing.automatic.approval import approve_or_refer
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
 from services.cases.filing.drafts import offers
@@ -84,7 +85,7 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     if usable:
         consent.consent_with_filing(tx, case.number, usable)
         case = require_case(store.load_case(tx.session, case.number), case.number)
-    return {**case_view(case, tx.catalogue), **unused_view({case.number: filing.unused_consents})}
+    return {**approve_or_refer(tx, case, item, form), **unused_view({case.number: filing.unused_consents})}
 
 
 def submit_draft(

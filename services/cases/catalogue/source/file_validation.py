@@ -32,7 +32,14 @@ from services.cases.catalogue.source.question_compiler import KEYWORDS, defaults
 from services.cases.catalogue.source.question_validation import errors_of_questions
 from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
-from services.cases.catalogue.validation import formula_checks, item_rules, rules, step_warnings, unprovided_documents
+from services.cases.catalogue.validation import (
+    automatic_rules,
+    formula_checks,
+    item_rules,
+    rules,
+    step_warnings,
+    unprovided_documents,
+)
 from services.cases.catalogue.validation.changed_parts import find_changes
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.memoized_validator import memoized_validator
@@ -170,6 +177,7 @@ def check_together(report: Report, published: Sequence[Description]) -> None:
         report.errors += [_with_proposal(each, proof_codes, known) for each in rules.errors_across_items(new, old)]
         if not report.errors:
             report.warnings += unprovided_documents.list_warnings(new, old)
+            report.errors += automatic_rules.list_document_errors(new, old)
     _check_copies(report, others, {each["code"]: each for each in published})
     for file in report.files:
         _check_codes_stay(report, file, published)
@@ -248,6 +256,8 @@ def _add_description(report: Report, description: Description) -> None:
     if all(error.item != description["code"] for error in report.errors):
         report.errors += formula_checks.list_errors(description)
         report.warnings += formula_checks.list_warnings(description)
+        report.errors += automatic_rules.list_errors(description)
+        report.warnings += automatic_rules.list_warnings(description)
 
 
 def _errors_of_parts(code: str, parts: list[dict[str, Any]]) -> Iterator[ItemError]:

@@ -171,6 +171,66 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "persons 中沒有另一個人 {person}",
         "persons has no other person {person}",
     ),
+    "automatic-parts": (
+        "一件事不能自动审批，请取消自动审批",
+        "一件事不能自動審批，請取消自動審批",
+        "a bundle cannot be approved automatically; switch automatic approval off",
+    ),
+    "automatic-visit": (
+        "申请人需要到现场，不能自动审批。请改为全程网办，或取消自动审批",
+        "申請人需要到現場，不能自動審批。請改為全程網辦，或取消自動審批",
+        "applicants must visit the office; make the service wholly online, or switch automatic approval off",
+    ),
+    "automatic-steps": (
+        "自动审批只能有本部门的受理和决定。请删除其他环节和环节规则，或取消自动审批",
+        "自動審批只能有本部門的受理和決定。請刪除其他環節和環節規則，或取消自動審批",
+        "automatic approval only accepts and decides; remove further steps and their rules, or switch it off",
+    ),
+    "automatic-fee": (
+        "收费的事项不能自动审批。不收费的请把费用填为 0，否则请取消自动审批",
+        "收費的事項不能自動審批。不收費的請把費用填為 0，否則請取消自動審批",
+        "a service with a fee cannot be approved automatically; set the fee to 0, or switch that off",
+    ),
+    "automatic-photo": (
+        "证照上的照片需要人工核对。请去掉照片，或取消自动审批",
+        "證照上的照片需要人工核對。請去掉照片，或取消自動審批",
+        "a person must check the photo on the result; remove it, or switch automatic approval off",
+    ),
+    "automatic-granted": (
+        "审批时有必填的内容。请改为选填或由名单提供，或取消自动审批",
+        "審批時有必填的內容。請改為選填或由名單提供，或取消自動審批",
+        "an officer must fill in the result; make that optional, use a list, or switch automatic approval off",
+    ),
+    "automatic-unread": (
+        "许可、给付和奖励的材料不能只存档不审核。请关联证照，或取消自动审批",
+        "許可、給付和獎勵的材料不能只存檔不審核。請關聯證照，或取消自動審批",
+        "a licence or a payment cannot rest on unread uploads; link them, or switch automatic approval off",
+    ),
+    "automatic-no-upload": (
+        "{document} 不是申请人上传的材料，请从只存档的材料中去掉",
+        "{document} 不是申請人上傳的材料，請從只存檔的材料中去掉",
+        "{document} is no upload of this service; remove it from those that are kept unread",
+    ),
+    "automatic-unprovable": (
+        "“{name}”无法自动核验。请关联证照、设为只存档，或取消自动审批",
+        "「{name}」無法自動核驗。請關聯證照、設為只存檔，或取消自動審批",
+        "nothing can prove “{name}”; link it, keep it on file unread, or switch automatic approval off",
+    ),
+    "automatic-typed": (
+        "自动审批的结果照录申请人填写的内容。需要部门查证的事项（如无犯罪记录证明）不能自动审批",
+        "自動審批的結果照錄申請人填寫的內容。需要部門查證的事項（如無犯罪記錄證明）不能自動審批",
+        "an automatic result states answers as typed; never use it for what you look up, such as a criminal record",
+    ),
+    "automatic-conditions": (
+        "办事指南里用文字写的受理条件，自动审批不会核对",
+        "辦事指南里用文字寫的受理條件，自動審批不會核對",
+        "automatic approval does not check the conditions that the guide states in words",
+    ),
+    "automatic-fee-unknown": (
+        "没有写明是否收费，而自动审批不会收费。请确认这个事项不收费",
+        "沒有寫明是否收費，而自動審批不會收費。請確認這個事項不收費",
+        "the fee is unknown, and automatic approval collects none; make sure that the service is free",
+    ),
     "validity-twice": (
         "有效期已经取自申请表，请删除有效月数和审批时填写的有效期",
         "有效期已經取自申請表，請刪除有效月數和審批時填寫的有效期",

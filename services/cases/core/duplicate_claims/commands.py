@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from chassis.db.database import Database
 from chassis.util import clock
+from services.cases.catalogue.district_selection import with_withdrawn
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.duplicate_claims import domain, store
 from services.cases.core.encryption import AnswerHashes
@@ -66,6 +67,22 @@ def backfill_hashes(
             if is_all:
                 read[rules] = yesterday
     return count
+
+
+def is_backfill_behind(tx: Transaction, code: str) -> bool:
+    """Return whether a case that could have the same answers as one of this item has no hashes yet."""
+    shared = _list_shared(tx.catalogue.get(code))
+    items = {item for item in with_withdrawn(tx.catalogue, code) if item.counts_once}
+    if shared:
+        items.update(item for item in tx.catalogue.all() if item.counts_once and shared & _list_shared(item))
+    keys = tx.ciphers.answers.ids
+    return any(
+        store.is_behind(tx.session, item.code, item.department, [_made_by(item, key) for key in keys]) for item in items
+    )
+
+
+def _list_shared(item: ServiceItem) -> set[str]:
+    return {rule["shared_as"] for rule in item.description["counts_once"] if "shared_as" in rule}
 
 
 def _backfill_item(

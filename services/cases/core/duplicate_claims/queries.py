@@ -40,6 +40,13 @@ def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[d
     return _find(tx, _counted_in(tx, case.item, form), but=[case.number], joint=joint)
 
 
+def lock_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[str]:
+    """Return the numbers of the cases with the same answers, after waiting for those that are being approved."""
+    counted = list(_counted_in(tx, case.item, form))
+    store.lock_hashes(tx.session, _by_hash(tx, counted))
+    return [repeat["number"] for repeat in _find(tx, counted, but=[case.number])]
+
+
 def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers as each district's item would have saved them. So stored hashes stay valid when a service
     gains or loses a district."""

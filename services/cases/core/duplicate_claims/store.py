@@ -72,6 +72,25 @@ _NEXT: Final = text(
     ORDER BY number DESC
     """
 )
+_LOCK_HASHES: Final = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended(hash, 0)) FROM unnest(CAST(:hashes AS text[])) AS hash"
+)
+# The backfill ends with the oldest case and skips only open ones, and a replica whose catalogue lags has filed only the
+# newest. So the cases in between need not be read.
+_IS_BEHIND: Final = text(
+    f"""
+    SELECT EXISTS (
+        SELECT FROM (
+            (SELECT number FROM cases WHERE item = :item ORDER BY number LIMIT 1)
+            UNION (SELECT number FROM cases WHERE item = :item ORDER BY number DESC LIMIT 50)
+            UNION SELECT number FROM cases
+                WHERE department = :department AND item = :item AND handler IS NULL AND status IN ({_OPEN})
+            UNION SELECT number FROM counted_answers JOIN cases USING (number) WHERE made_by = '' AND item = :item
+        ) AS probed LEFT JOIN counted_answers USING (number)
+        WHERE made_by IS NULL OR made_by <> ALL (CAST(:made_by AS text[]))
+    )
+    """  # noqa: S608
+)
 _HOLD: Final = text("SELECT number FROM cases WHERE number = ANY (:numbers) FOR SHARE SKIP LOCKED")
 _FORMS: Final = text("SELECT number, form FROM cases WHERE number = ANY (:numbers)")
 _SAVE_ALL: Final = text(
@@ -122,6 +141,15 @@ def find(
 
 def save(session: Session, number: str, made_by: str, hashes: Sequence[str]) -> None:
     _SAVE.execute_with_next(session, {"number": number, "made_by": made_by, "hashes": list(hashes)})
+
+
+def lock_hashes(session: Session, hashes: Collection[str]) -> None:
+    session.execute(_LOCK_HASHES, {"hashes": sorted(hashes)})
+
+
+def is_behind(session: Session, item: str, department: str, made_by: Sequence[str]) -> bool:
+    values = {"item": item, "department": department, "made_by": list(made_by)}
+    return bool(session.execute(_IS_BEHIND, values).scalar_one())
 
 
 def lock_backfill(session: Session) -> None:

@@ -18,7 +18,7 @@ from chassis.db.database import after_commit
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
 from services.cases.core.authorization_sql import is_unrelated
@@ -151,7 +151,7 @@ def remember_system(tx: Transaction) -> None:
 
 
 def _is_colleague(actor: Actor) -> bool:
-    is_account = bool(actor.subject) and actor.act is None and actor.program is None
+    is_account = actor.subject not in ("", SYSTEM_SUBJECT) and actor.act is None and actor.program is None
     return is_account and actor.has_role(OFFICER) and actor.department is not None
 
 

@@ -71,6 +71,7 @@ class Content:
     """The name of the person who holds it although the form names a company. It is empty if the form has none."""
     situation: Mapping[str, str] = field(default_factory=dict)
     """The name of the situation, in a decision of a service whose situations differ in their effects."""
+    is_automatic: bool = False
 
     @property
     def named(self) -> str | None:

@@ -138,6 +138,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         decision_input.note,
         annex=stated_details.select_annex(item, answers),
         collection=case.collection,
+        is_automatic=case.is_automatic and case.reopened_at is None,
         person=holder.find_person(tx, item, case, answers) if is_granted else None,
         situation=stated_details.name_situation(item, answers) if result.form == domain.DECISION else {},
     )

@@ -50,7 +50,7 @@ def get_start(
         if name in known and validation.is_day(known[name][0])
     }
     held = {
-        certificate_type: _held(tx, certificate_type, account or {})
+        certificate_type: list_own_certificates(tx, certificate_type, account or {})
         for certificate_type in domain.certificate_types_of(conditions)
     }
     is_held = {certificate_type: bool(each) for certificate_type, each in held.items()}
@@ -90,7 +90,7 @@ def _require_days(item: ServiceItem, names: Sequence[str], answers: Mapping[str,
     return days
 
 
-def _held(tx: Transaction, certificate_type: str, account: Mapping[str, Any]) -> list[Result]:
+def list_own_certificates(tx: Transaction, certificate_type: str, account: Mapping[str, Any]) -> list[Result]:
     """Return the valid certificates of this kind that are about the person, the newest first.
 
     Certificates that the person holds for parents or children do not count. An agent learns only of items that their

@@ -120,6 +120,10 @@ class Case:
     question: str | None = None
     call_task: str | None = None
     collection: Collection | None = None
+    is_automatic: bool = False
+    """Whether it was approved automatically at its filing. This stays true if an officer reopens it."""
+    referral_reasons: str | None = None
+    """Why an automatic service has left it to an officer, separated by spaces. Only staff may read them."""
 
     @property
     def township(self) -> str | None:

@@ -1,0 +1,46 @@
+"""Automatic approval (秒批): why a case is referred to an officer instead, and what reviewers read about it."""
+
+from typing import Final, Literal, TypedDict
+
+REASONS: Final = (
+    "stopped",
+    "service",
+    "visit",
+    "case-system",
+    "represented",
+    "other-region",
+    "unverified",
+    "level",
+    "other-person",
+    "stated-company",
+    "document",
+    "absent",
+    "upload",
+    "differs",
+    "paper-licence",
+    "condition",
+    "remark",
+    "doubt",
+    "repeat",
+    "repeat-unknown",
+    "refused-before",
+    "open-case",
+    "paid-before",
+    "granted",
+    "warning",
+    "error",
+    "not-listed",
+)
+"""A reason about a document is followed by a colon and the document's code. Only staff read reasons."""
+
+State = Literal["automatic", "automatic-stopped", "automatic-candidate"]
+
+
+class Rehearsal(TypedDict):
+    """Of the last `cases`, at most `passed` would have been approved. Officers have `overruled` some of those: they
+    refused them, asked for a correction, or revoked the result. Others were `undecided` by any officer."""
+
+    cases: int
+    passed: int
+    overruled: int
+    undecided: int

@@ -1,0 +1,119 @@
+"""Which services can be approved automatically.
+
+Files and drafts that break these rules are refused. An import or a changed link is not, because one service must not
+hold up a city's whole list. So every filing checks for obstacles again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from typing import Any
+
+from onehall.contracts.questions import Document
+from onehall.contracts.questions.question import questions_of
+from services.cases.catalogue.automatic_approval import Automatic
+from services.cases.catalogue.errors import ItemError
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.registry_kinds import list_holder_keys
+from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.rules.workflow.procedure import Procedure
+
+
+def list_obstacles(item: ServiceItem, rule: Automatic) -> list[str]:
+    """Return what needs a person in every case of this service."""
+    if item.is_joint:
+        return ["parts"]
+    # not `item.procedure`, which would stay in memory for each service of a long list
+    procedure = Procedure.of(item.description)
+    needs_visit = item.handling == "visit" or any(step.in_person for step in procedure.steps.values())
+    found = {
+        "visit": needs_visit,
+        "steps": not needs_visit and not _has_only_decision(procedure),
+        "fee": _is_charged(item),
+        "photo": "photo" in item.description.get("result", {}),
+        "granted": not rule.is_listed and _needs_granted(item),
+        "unread": bool(rule.unread) and not may_leave_unread(item),
+    }
+    return [obstacle for obstacle, applies in found.items() if applies]
+
+
+def may_leave_unread(item: ServiceItem) -> bool:
+    pays = item.result is not None and (item.result.form == "payment" or "pays" in item.result.effects)
+    return item.kind not in ("licence", "benefit", "award") and not pays
+
+
+def _has_only_decision(procedure: Procedure) -> bool:
+    if procedure.has_step_rules or procedure.has_conditions or procedure.onward(procedure.after_acceptance):
+        return False
+    steps = (procedure.first, procedure.after_acceptance)
+    return all(step.is_staffs and procedure.department_of(step) == procedure.department for step in steps)
+
+
+def _is_charged(item: ServiceItem) -> bool:
+    if "fee" in item.description:
+        return Decimal(item.description["fee"]["amount"]) != 0
+    return "fee" in item.description.get("guide", {})
+
+
+def _needs_granted(item: ServiceItem) -> bool:
+    """A successor keeps the values of its licence, and a cancellation has none."""
+    if item.result is None or item.result.effects & {"replaces", "ends"}:
+        return False
+    questions = questions_of(item.description["result"].get("granted", {}))
+    return any(question.is_required and not question.computed for question in questions.values())
+
+
+def is_generated(document: Document, catalogue: Catalogue) -> bool:
+    """Return whether the platform makes the document from the form."""
+    kinds = catalogue.document_kinds
+    return document.source == "platform" and any(kinds.get(code, {}).get("held") for code in document.proofs)
+
+
+def list_unprovable(item: ServiceItem, catalogue: Catalogue) -> list[Document]:
+    """Return the documents that neither an account, a certificate nor a register can stand for."""
+    return [document for document in item.documents if not _is_provable(document, item, catalogue)]
+
+
+def _is_provable(document: Document, item: ServiceItem, catalogue: Catalogue) -> bool:
+    if document.is_own_id or document.is_own_licence or document.keys or is_generated(document, catalogue):
+        return True
+    if item.result and item.result.acts_on_held and item.result.code in document.proofs:
+        return True
+    if document.holder != "applicant" or document.for_each:
+        return False
+    return any(list_holder_keys(code) or catalogue.issuer_of(code) for code in document.proofs)
+
+
+def list_errors(description: dict[str, Any]) -> Iterator[ItemError]:
+    item = ServiceItem(description)
+    if item.automatic is None:
+        return
+    for obstacle in list_obstacles(item, item.automatic):
+        yield item_error(item.code, "$.automatic", f"automatic-{obstacle}")
+    uploads = {document.code for document in item.documents if document.source == "applicant"}
+    for code in sorted(item.automatic.unread - uploads):
+        yield item_error(item.code, "$.automatic.unread", "automatic-no-upload", document=code)
+
+
+def list_document_errors(new: Sequence[dict[str, Any]], others: Sequence[dict[str, Any]]) -> Iterator[ItemError]:
+    """A document that only some applicants need sends only those to an officer, and a counter sees originals."""
+    if not any("automatic" in description for description in new):
+        return
+    catalogue = Catalogue(map(ServiceItem, [*others, *new]))
+    for item in map(ServiceItem, new):
+        if item.automatic is None or item.handling == "counter":
+            continue
+        for document in list_unprovable(item, catalogue):
+            if document.is_required and not document.asked_if and not item.automatic.is_unread(document.code):
+                yield item_error(item.code, "$.automatic", "automatic-unprovable", name=document.name)
+
+
+def list_warnings(description: dict[str, Any]) -> Iterator[ItemError]:
+    if "automatic" not in description:
+        return
+    yield item_error(description["code"], "$.automatic", "automatic-typed")
+    if "conditions" in description.get("guide", {}):
+        yield item_error(description["code"], "$.automatic", "automatic-conditions")
+    if "fee" not in description:
+        yield item_error(description["code"], "$.automatic", "automatic-fee-unknown")

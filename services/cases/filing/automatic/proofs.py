@@ -1,0 +1,105 @@
+"""Loads what the account, documents and certificates prove about a new case."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from chassis.util.chinese_scripts import to_simplified
+from onehall.contracts.questions.conditional_documents import resolve
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.validation.automatic_rules import is_generated
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
+from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.domain import CLEAN, COUNTED, declarable
+from services.cases.documents.declarations import store as declarations
+from services.cases.documents.evidence import store as evidence_store
+from services.cases.documents.evidence.domain import CERTIFICATE, USED, is_good
+from services.cases.documents.evidence.form_comparison import compared_with
+from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.documents.requirements.outstanding_requests import waived_in
+from services.cases.documents.results.queries import list_ended
+from services.cases.filing.automatic.domain import Proofs
+from services.cases.filing.drafts.start_page import list_own_certificates
+from services.cases.filing.eligibility.domain import LACKS, certificate_types_of
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.evidence_comparison import FieldComparison, Outcome
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.renewal import is_renewable
+from services.cases.rules.workflow.states import COUNTER
+
+
+def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]) -> Proofs:
+    documents = waived_in(case, item.description)
+    documents.update(document.code for document in item.documents if is_generated(document, tx.catalogue))
+    if case.channel == COUNTER:
+        documents |= cases.list_seen(tx.session, case.number)
+    answers = list_confirmed_answers(tx, item, form)
+    differing = set()
+    for code, comparisons in _compare_evidence(tx, case, item, form):
+        if all(comparison.outcome is Outcome.SAME for comparison in comparisons):
+            documents.add(code)
+            answers.update(comparison.field for comparison in comparisons)
+        else:
+            differing.add(code)
+    declared = declarations.list_of_case(tx.session, case.number) if declarable(item.description) else []
+    return Proofs(
+        is_company=tx.actor.is_company,
+        documents=documents,
+        differing=differing,
+        uploads=_load_uploads(tx, case),
+        declared={declaration.document for declaration in declared},
+        absent=absences.list_standing(tx.session, case.number, resolve(item.description, form)),
+        answers=answers,
+        certificates=_load_certificates(tx, item),
+    )
+
+
+def list_confirmed_answers(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> set[str]:
+    """Return the questions whose answers equal the account's. Whether that is verified is a check of its own."""
+    schema = item.description["form"]
+    if tx.account is None:
+        return set()
+    account = {**tx.account, "verification": True, "is_name_confirmed": bool(tx.account.get("name"))}
+    matches = find_matches(schema, form, account, to_simplified)
+    return {name for name, fact, answer in list_comparable(schema, form) if [fact, answer] in matches}
+
+
+def _compare_evidence(
+    tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]
+) -> Iterator[tuple[str, tuple[FieldComparison, ...]]]:
+    """Yield the documents that have arrived, that the applicant uses, and that are still valid."""
+    if not sources_of(item.description, tx.catalogue):
+        return
+    fetched = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
+    certificates = [found.origin_id for found, _ in fetched if found.origin == CERTIFICATE and found.origin_id]
+    ended = list_ended(tx.session, certificates)
+    for evidence, content in fetched:
+        is_valid = is_good(evidence, filing_day(tx.now)) and evidence.origin_id not in ended
+        if evidence.status == USED and is_valid and content.fields:
+            code = evidence.document
+            yield code, compared_with(item.description, code, evidence.paper, form, content.fields, tx.catalogue)
+
+
+def _load_uploads(tx: Transaction, case: Case) -> dict[str, bool]:
+    uploads: dict[str, bool] = {}
+    for file in attachments.list_of_case(tx.session, tx.ciphers.files, case.number):
+        if file.status in COUNTED:
+            uploads[file.document] = uploads.get(file.document, True) and file.status == CLEAN
+    return uploads
+
+
+def _load_certificates(tx: Transaction, item: ServiceItem) -> dict[str, bool]:
+    """A certificate that this application renews does not break the condition that one has none."""
+    conditions = item.description.get("conditions", ())
+    declared = item.description.get("result", {})
+    held = {}
+    for code in certificate_types_of(conditions):
+        last_days = [result.valid_until for result in list_own_certificates(tx, code, tx.account or {})]
+        if code == declared.get("code") and any(condition.get(LACKS) == code for condition in conditions):
+            last_days = [day for day in last_days if day is None or not is_renewable(day, declared, filing_day(tx.now))]
+        held[code] = bool(last_days)
+    return held

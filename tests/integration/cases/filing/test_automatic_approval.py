@@ -1,0 +1,244 @@
+"""An imported guide with one more key is approved at its filing, and whatever is unproved reaches an officer."""
+
+import json
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import date
+from threading import Barrier
+
+import pytest
+from sqlalchemy import text
+
+from chassis.util import clock
+from onehall.contracts.actors import Actor
+from services.cases.catalogue.data_import.importer import ListReader
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source import publishing
+from services.cases.core.duplicate_claims.commands import backfill_hashes
+from services.cases.documents.results import official_seals
+from services.cases.filing.automatic import checks
+from services.cases.item_editing.linking import commands as linking
+from tests.support.cases.city import Replica
+from tests.support.factories.encryption_keys import CIPHERS
+from tests.support.factories.id_numbers import new_id_number
+
+SUPERVISOR = Actor("otto", "web", roles=("officer", "supervisor"), department="civil-affairs")
+LICENCE = {"code": "cn-mining-licence", "name": "采矿许可证", "form": "certificate", "electronic": True}
+
+
+def read_guide(code, *materials):
+    header = "实施编码,事项名称,材料名称,实施主体,行政区划代码,法定办结时限,承诺办结时限\n"
+    rows = "".join(f"{code},{code}备案,{name},民政局,511602,20个工作日,5个工作日\n" for name in materials or [""])
+    return ListReader().read([("list.csv", (header + rows).encode())]).sources[0]
+
+
+RECORD = read_guide("record", "申请人身份证", "备案表")
+CARD, SHEET = RECORD["documents"]
+ON = {"automatic": {}}
+INVOICE = {"asks": {"发票": {"invoice": "发票号码"}}, "counts_once": [{"answers": ["invoice"]}]}
+AGE = {"field": "birth_date", "age": {"from": 60}, "otherwise": "未满60岁"}
+GUIDES = [
+    RECORD | {"automatic": {"unread": [SHEET]}},
+    read_guide("manual", "申请人身份证", "备案表"),
+    read_guide("plain") | ON,
+    read_guide("matched") | {"automatic": {"assurance": 2}},
+    read_guide("corporate") | ON | {"applicant": ["company_name", "credit_code"]},
+    read_guide("refund") | ON | INVOICE,
+    read_guide("aid") | ON | {"kind": "benefit", "applicant": ["birth_date"], "conditions": [AGE]},
+    read_guide("mine") | ON | {"result": LICENCE | {"effect": "issues", "one_per_holder": True}},
+    read_guide("blasting", "采矿许可证") | ON,
+    # a later import can bring what the review would refuse
+    read_guide("charged") | ON | {"fee": 10},
+    read_guide("visited") | ON | {"handling": "visit"},
+    read_guide("grown", "备案表") | ON,
+]
+
+
+class City(Replica):
+    def apply(self, plan):
+        with self.database.transaction() as session:
+            publishing.apply(session, plan, clock.now())
+
+    def sql(self, statement, **values):
+        with self.database.transaction() as session:
+            return session.execute(text(statement), values)
+
+    def events(self, case):
+        bodies = self.sql("SELECT body FROM outbox WHERE body LIKE :like ORDER BY id", like=f"%{case['number']}%")
+        return [event for event in map(json.loads, bodies.scalars()) if event["type"].startswith(("case.", "result."))]
+
+    def reasons(self, case):
+        reasons = self.call("get_case_file", case["number"], actor=SUPERVISOR)["referral_reasons"]
+        assert (case["status"], case["decision"]) == (("submitted", None) if reasons else ("closed", "approved"))
+        return reasons
+
+    def decide(self, case, action):
+        self.call("act_on_case", case["number"], action, note="理由", versions="*", actor=SUPERVISOR)
+
+    def revoke(self, case):
+        self.call("revoke_result", case["number"], "misused", "理由", actor=SUPERVISOR)
+
+
+class Applicant:
+    def __init__(self, city, born=1950, **actor):
+        self.city = city
+        self.actor = replace(Actor(str(uuid.uuid4()), "web", scopes=("cases",), acr=3), **actor)
+        self.form = {"full_name": "陈大山", "id_number": new_id_number(date(born, 1, 1))}
+        self.account = dict.fromkeys(("phone", "email", "postal_address", "language")) | {
+            "name": "陈大山",
+            "is_name_confirmed": True,
+            "documents": [["id_number", self.form["id_number"]]],
+            "verification": {"method": "counter", "at": clock.now().isoformat()},
+        }
+
+    def call(self, method, *arguments, **options):
+        return self.city.call(method, *arguments, actor=self.actor, **options)
+
+    def begin(self, item, *uploads, **answers):
+        draft = str(uuid.uuid4())
+        self.call("save_draft", draft, item, self.form | answers, 0)
+        for document in uploads:
+            file = self.call("begin_attachment", {"draft": draft}, document, "scan.jpg", 3)
+            checked = {"media_type": "image/jpeg", "sha256": "0" * 64}
+            self.call("receive_part", file["id"], 0, "000000000000-0123456789abcdef", 3, True, checked)
+        return draft
+
+    def submit(self, draft, **options):
+        return self.call("submit_draft", draft, account=self.account, **options)
+
+    def file(self, item, *uploads, **answers):
+        return self.submit(self.begin(item, *uploads, **answers))
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    city = City(cases_database, base_url="http://localhost:8000")
+    city.apply(publishing.plan_import(cases_database, GUIDES))
+    city.apply(publishing.plan_opening(cases_database, [guide["code"] for guide in GUIDES], online=True))
+    linking.confirm_all_sure(cases_database, "olga")
+    return city
+
+
+def test_a_proved_application_is_approved_once_with_the_usual_events(city):
+    ann = Applicant(city)
+    draft = ann.begin("record", SHEET)
+    case = ann.submit(draft)
+    assert city.reasons(case) == []
+    assert case["is_automatic"]
+    assert ann.submit(draft) == case
+    events = city.events(case)
+    assert [(event["type"], event["actor"]) for event in events] == [
+        ("case.submitted", "citizen"),
+        *((name, "system") for name in ("case.accepted", "case.approved", "case.closed", "result.issued")),
+    ]
+    assert events[0]["data"]["decision"] == "approved"
+    assert not city.sql("SELECT 1 FROM case_staff WHERE subject = 'system'").all()
+
+
+AT_COUNTER = {"channel": "hall", "act": "clerk"}
+
+
+@pytest.mark.parametrize(
+    ("item", "actor", "answers", "reasons"),
+    [
+        ("matched", {"acr": 2}, {}, []),
+        ("plain", {"acr": 2}, {}, ["level"]),
+        ("plain", AT_COUNTER | {"checks": ("id-number",)}, {}, []),
+        ("plain", AT_COUNTER | {"checks": ("code", "registry")}, {}, ["level"]),
+        ("matched", AT_COUNTER | {"acr": 2}, {}, ["represented"]),
+        ("plain", {"act": "son"}, {}, ["represented"]),
+        ("plain", {}, {"full_name": "陈小山"}, ["other-person"]),
+        ("plain", {}, {"id_number": "11010519491231002X"}, ["other-person"]),
+        ("corporate", {}, {"company_name": "别人的公司", "credit_code": "91350100M000100Y43"}, ["stated-company"]),
+        ("plain", {}, {"remark": "请先联系我"}, ["remark"]),
+        ("aid", {"born": 2000}, {"birth_date": "2000-01-01"}, ["condition"]),
+        ("charged", {}, {}, ["service"]),
+        ("visited", {}, {}, ["visit"]),
+    ],
+)
+def test_an_officer_reads_what_is_unproved_and_the_applicant_does_not(city, item, actor, answers, reasons):
+    ann = Applicant(city, **actor)
+    case = ann.file(item, **answers)
+    assert city.reasons(case) == reasons
+    assert "referral_reasons" not in json.dumps(ann.call("get_case_file", case["number"]))
+
+
+def test_a_second_factor_verifies_nobody(city):
+    ann = Applicant(city, acr=2)
+    ann.account |= {"verification": None, "documents": [], "is_name_confirmed": False}
+    assert city.reasons(ann.file("matched")) == ["unverified"]
+
+
+def test_neither_an_upload_nor_a_reason_proves_a_document_but_its_original_does(city):
+    assert city.reasons(Applicant(city).file("grown", SHEET)) == [f"upload:{SHEET}"]
+    ann = Applicant(city)
+    draft = ann.begin("record")
+    ann.call("save_absent_documents", draft, {SHEET: "没有"})
+    assert city.reasons(ann.submit(draft)) == [f"absent:{SHEET}"]
+    bob = Applicant(city, checks=("id-number",), **AT_COUNTER)
+    assert city.reasons(bob.submit(bob.begin("grown"), seen=[SHEET])) == []
+    assert city.reasons(bob.submit(bob.begin("grown"), is_whole=False)) == [f"document:{SHEET}"]
+
+
+def test_a_certificate_proves_a_document_and_an_officers_warning_stops_an_approval(city):
+    ann = Applicant(city)
+    assert city.reasons(ann.file("mine")) == []
+    draft = ann.begin("blasting")
+    (document,) = ann.call("list_documents", {"draft": draft})["missing"]
+    ann.call("choose_documents", draft, {document: None}, ann.account)
+    assert city.reasons(ann.submit(draft)) == []
+    assert city.reasons(ann.file("mine")) == ["warning"]
+
+
+def test_two_accounts_that_file_one_invoice_at_once_get_one_approval(city, monkeypatch):
+    people = [Applicant(city), Applicant(city)]
+    drafts = [person.begin("refund", invoice="A100001") for person in people]
+    both_filed = Barrier(2, timeout=30)
+    lock_repeats = checks.lock_repeats
+
+    def meet(*arguments):
+        both_filed.wait()
+        return lock_repeats(*arguments)
+
+    monkeypatch.setattr(checks, "lock_repeats", meet)
+    with city.as_this_process(), ThreadPoolExecutor(2) as pool:
+        cases = list(pool.map(Applicant.submit, people, drafts))
+    assert sorted(map(city.reasons, cases)) == [[], ["repeat"]]
+
+
+def test_duplicates_are_unknown_until_older_cases_are_read(city):
+    older = Applicant(city).file("refund", invoice="B200")
+    city.sql("DELETE FROM counted_answers WHERE number = :number", number=older["number"])
+    assert city.reasons(Applicant(city).file("refund", invoice="B200")) == ["repeat-unknown"]
+    backfill_hashes(city.database, Catalogue([ServiceItem(city.call("get_item", "refund"))]), CIPHERS.answers)
+    assert city.reasons(Applicant(city).file("refund", invoice="B201")) == []
+
+
+def test_a_benefit_is_not_paid_twice(city):
+    ann = Applicant(city)
+    assert [city.reasons(ann.file("aid", birth_date="1950-01-01")) for _ in range(2)] == [[], ["paid-before"]]
+
+
+def test_an_error_while_issuing_leaves_a_submitted_case(city, monkeypatch):
+    monkeypatch.setattr(official_seals, "plan", lambda tx, _: tx.session.execute(text("SELECT 1 / 0")))
+    case = Applicant(city).file("plain")
+    assert city.reasons(case) == ["error"]
+    assert [(event["type"], event["data"]["decision"]) for event in city.events(case)] == [("case.submitted", "-")]
+    assert city.sql("SELECT 1 FROM schedule WHERE name = 'case-clock' AND key = :key", key=case["number"]).all()
+    monkeypatch.undo()
+    city.decide(case, "accept_and_approve")
+    assert "is_automatic" not in city.call("get_case", case["number"], actor=SUPERVISOR)
+
+
+def test_filing_again_undoes_no_revocation_and_overtakes_no_officer(city):
+    ann = Applicant(city)
+    city.revoke(ann.file("plain"))
+    assert city.reasons(ann.file("plain")) == ["refused-before"]
+    bob = Applicant(city)
+    first = bob.file("plain", remark="请看")
+    second = bob.file("plain")
+    assert city.reasons(second) == ["open-case"]
+    for case in (first, second):
+        city.decide(case, "accept_and_refuse")
+    assert city.reasons(bob.file("plain")) == ["refused-before"]
