@@ -48,6 +48,7 @@ NEW_TEXT_SIZE = "onehall_new_text_size"
 """The cookie with a text size that was chosen within the last half minute. Pages use it for as long as a process of the
 gateway may still have the previous choice cached (`FRESH_SECONDS`)."""
 KIOSK, KIOSK_WAIT, KIOSK_NAME = "onehall_kiosk", "onehall_kiosk_wait", "onehall_kiosk_name"
+KIOSK_PAPER = "onehall_kiosk_paper"
 KIOSK_PAIRING = "onehall_kiosk_pairing"
 KIOSK_CODE, KIOSK_HALL = "onehall_kiosk_code", "onehall_kiosk_hall"
 DISTRICT, SESSION_DISTRICT = "onehall_district", "onehall_session_district"
@@ -74,9 +75,11 @@ UNREAD = "onehall_unread"
 UPSTREAM_SESSION = "onehall_upstream"
 TICKET = "onehall_ticket"
 """The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""
+TICKET_NUMBER = "onehall_ticket_number"
 SESSION_COOKIES = (
     SESSION,
     TICKET,
+    TICKET_NUMBER,
     WEB,
     APP,
     CLERK,

@@ -6,11 +6,18 @@
   const live = document.getElementById("live");
   const stale = document.getElementById("stale");
   const sound = document.getElementById("sound");
+  const mute = document.getElementById("mute");
+  const language = document.documentElement.lang.startsWith("zh") ? "zh-CN" : "en";
   const interval = Number(live.dataset.seconds) * 1000;
   const calls = () => [...live.querySelectorAll("[data-call]")].map((each) => each.dataset);
   const Context = window.AudioContext || window.webkitAudioContext;
   const audio = sound && Context ? new Context() : null;
   let updatedAt = Date.now();
+  let hasFailed = false;
+
+  // eSpeak calls Mandarin `cmn`
+  const isOurs = (voice) => (language === "en" ? /^en/ : /^(zh|cmn)/).test(voice.lang);
+  const findVoices = () => window.speechSynthesis?.getVoices().filter(isOurs) ?? [];
 
   function chime() {
     [784, 622].forEach((hertz, index) => {
@@ -32,7 +39,11 @@
     if (!window.speechSynthesis) return;
     for (const call of fresh.reverse()) {
       const words = new window.SpeechSynthesisUtterance(call.spoken);
-      words.lang = document.documentElement.lang.startsWith("zh") ? "zh-CN" : "en";
+      const voices = findVoices();
+      words.lang = language;
+      if (voices.length && voices.every((voice) => voice.lang.startsWith("cmn"))) words.voice = voices[0];
+      words.onerror = () => { hasFailed = true; };
+      words.onend = () => { hasFailed = false; };
       setTimeout(() => window.speechSynthesis.speak(words), 900);
     }
   }
@@ -62,6 +73,7 @@
   setTimeout(poll, interval);
   setInterval(() => {
     stale.hidden = Date.now() - updatedAt < interval + GRACE_MS;
+    if (mute) mute.hidden = findVoices().length > 0 && !hasFailed;
     // most browsers play nothing before a first press
     if (audio) sound.hidden = audio.state === "running";
   }, 1000);

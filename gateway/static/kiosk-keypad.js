@@ -58,5 +58,11 @@
     each.setAttribute("inputmode", "none");
     each.addEventListener("focus", () => choose(each));
   });
+  // a scanner or a card reader types without touching a field first
+  document.addEventListener("keydown", (event) => {
+    if (!/^[0-9a-z]$/i.test(event.key) || event.target.closest("input, textarea, select")) return;
+    field.focus();
+    field.select();
+  });
   choose(fields.find((each) => each.getAttribute("aria-invalid")) || fields.find((each) => !each.value) || fields[0]);
 })();

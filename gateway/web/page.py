@@ -31,6 +31,7 @@ from gateway.auth.sessions import (
     TEXT_SIZE,
     TEXT_SIZE_SECONDS,
     TICKET,
+    TICKET_NUMBER,
     WORK_COUNTS,
     ActiveMandate,
     Cookies,
@@ -53,7 +54,7 @@ from gateway.web.lang_attributes import with_lang
 from gateway.web.language_preference import save_chosen_language
 from gateway.web.layout import unread_badge, work_badges
 from gateway.web.layout.bounce_banner import mail_to_check, mark_notice_shown
-from gateway.web.layout.navigation import Link, guide_at, work_of
+from gateway.web.layout.navigation import Link, find_queue_hall, guide_at, work_of
 from gateway.web.layout.sidebar import Sidebar, sidebar_of
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import PhoneCode, code_for
@@ -257,6 +258,7 @@ class Page:
             unread=unread_badge.known(self.cookies, self.request, self.visitor, self.unread),
             acting=self.acting,
             called_ticket=self.cookies.read(self.request, TICKET),
+            called_number=self.cookies.read(self.request, TICKET_NUMBER),
             acts_for_person=self.acts_for_person,
             sidebar=self._sidebar(work, template),
             workplace=work[0].path if work else "",
@@ -298,7 +300,9 @@ class Page:
         """The visitor's work pages. Citizens have none, and neither have staff who act for somebody."""
         if self.visitor is None or self.acting or self.channel not in (WEB_CHANNEL, HALL_CHANNEL):
             return ()
-        return work_of(frozenset(self.visitor.actor.roles), has_hall=self.request.app.state.settings.has_hall)
+        actor = self.visitor.actor
+        has_queue = find_queue_hall(actor) is not None
+        return work_of(frozenset(actor.roles), has_hall=self.request.app.state.settings.has_hall, has_queue=has_queue)
 
     def _phone_code(self, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
         return code_for(self.request, self.signed_in.secret, target, documents)

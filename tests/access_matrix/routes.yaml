@@ -486,6 +486,7 @@ open:
   # a hall is public. `tests/integration/gateway/test_hall_devices.py` tries who may call these five
   - GET /halls/{hall}/figures
   - GET /api/v1/halls/{hall}/bookings
+  - GET /api/v1/halls/{hall}/arrivals
   - POST /api/v1/halls/{hall}/arrivals
   - POST /api/v1/halls/{hall}/tickets
   - PUT /api/v1/halls/{hall}/tickets/{key}
@@ -537,6 +538,8 @@ open:
 # Whoever has the secret in the address, or the code of the case, may. Tests of their own try wrong ones.
 secret:
   - GET /tickets/{ticket}
+  - GET /tickets/{ticket}/give-up
+  - POST /tickets/{ticket}/give-up
   - POST /bring/papers/{document}
   - GET /api/v1/progress/{number}
   - GET /api/v1/verify/{code}

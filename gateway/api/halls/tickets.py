@@ -20,6 +20,11 @@ router = make_router("halls", "/halls")
 
 Machine = Annotated[Actor, Security(get_actor, scopes=[TICKETS_SCOPE])]
 _KEY = r"^[A-Za-z0-9_-]{1,64}$"
+_OUTLOOK = (
+    "`open`; `unstaffed` if no counter is open, so that `minutes` is a guess; `full` if the call would come after "
+    "closing time; `closed` if the line issues no numbers now"
+)
+_LABEL = "what the counter's sign says, such as `A3`, if it is not just its number"
 
 
 class HallLine(BaseModel):
@@ -27,6 +32,7 @@ class HallLine(BaseModel):
     name: LanguageText
     waiting: int
     minutes: int = Field(description="the estimated wait of somebody who takes a number now")
+    outlook: str | None = Field(None, description=_OUTLOOK)
 
 
 class HallLineList(BaseModel):
@@ -36,12 +42,15 @@ class HallLineList(BaseModel):
 class TicketCall(BaseModel):
     number: str
     counter: int
+    counter_label: str | None = Field(None, description=_LABEL)
     calls: int
 
 
 class HallBoard(BaseModel):
     calls: list[TicketCall] = Field(description="the latest first")
     lines: list[HallLine]
+    upcoming: list[str] = Field([], description="the numbers that will probably be called next")
+    missed: list[str] = Field([], description="the latest numbers that have missed their call")
 
 
 class TicketRequest(BaseModel):
@@ -56,9 +65,11 @@ class ArrivalRequest(BaseModel):
 
 class TicketReport(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
-    number: str = Field(pattern="^[A-Z][0-9]{3}$", description="the line's letter and three digits")
+    number: str = Field(pattern="^[A-Z]{0,3}[0-9]{1,5}$", description="such as `A017`, `A1001` or `YA001`")
+    line: str | None = Field(None, pattern="^[A-Z]$", description="needed if it is not the number's last letter")
     state: Literal["waiting", "called", "serving", "served", "missed"]
     counter: int | None = Field(None, ge=1, le=999)
+    counter_label: str | None = Field(None, pattern="^[A-Za-z0-9一-鿿-]{1,6}$", description=_LABEL)
     revision: int = Field(ge=1, le=1_000_000)
 
 
@@ -68,9 +79,16 @@ class Ticket(BaseModel):
     number: str
     state: str
     counter: int | None
+    counter_label: str | None = Field(None, description=_LABEL)
+    starts_at: datetime | None = Field(None, description="the booked time, unless its holder came too late")
     ahead: int
     minutes: int
+    outlook: str | None = Field(None, description=_OUTLOOK)
     url: str = Field(description="the ticket's page, to be printed as a QR code")
+
+
+class ArrivalList(BaseModel):
+    items: list[Ticket]
 
 
 class BookedTime(BaseModel):
@@ -114,6 +132,14 @@ async def check_in_booking(
     return _view(request, await services.by(actor).call(cases.check_in, hall, body.code))
 
 
+@router.get("/{hall}/arrivals")
+async def list_arrivals(request: Request, services: Services, actor: Machine, hall: str) -> ArrivalList:
+    """List the waiting bookings that the machine has not reported yet, such as those that a clerk has checked in."""
+    return ArrivalList(
+        items=[_view(request, ticket) for ticket in await services.by(actor).call(cases.get_arrivals, hall)]
+    )
+
+
 @router.put("/{hall}/tickets/{key}")
 async def report_ticket(
     request: Request,
@@ -125,7 +151,9 @@ async def report_ticket(
 ) -> Ticket:
     """Report a ticket of today, in a hall whose machine numbers and calls. An older revision changes nothing."""
     report = (body.number, body.state, body.counter, body.revision)
-    return _view(request, await services.by(actor).call(cases.report_ticket, hall, key, *report))
+    # Version skew with 0.5: it takes neither, so they are sent only if the machine has.
+    optional = body.model_dump(include={"line", "counter_label"}, exclude_none=True)
+    return _view(request, await services.by(actor).call(cases.report_ticket, hall, key, *report, **optional))
 
 
 @router.get("/{hall}/bookings")

@@ -11,13 +11,13 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from gateway import city
 from gateway.auth.channels import VISIT_CHANNEL
-from gateway.auth.sessions import TICKET
+from gateway.auth.sessions import TICKET, TICKET_NUMBER
 from gateway.pages.counter.visit import end_previous_visit, without_visit
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
+from gateway.web.layout.navigation import find_queue_hall
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.redirects import local_path
@@ -38,18 +38,18 @@ router = APIRouter(prefix=URL)
 
 _NOBODY: Final = "-"
 """The cookie `TICKET` of a counter at which nobody is called."""
-_ENDING: Final = ("next", "missed", "finish", "transfer")
+_ENDING: Final = ("next", "missed", "finish", "transfer", "paused", "closed")
 
 
 def hall_of(page: Page) -> Hall | None:
     """Return the clerk's hall, if it has a queue."""
-    hall = city.current().hall(page.signed_in.actor.hall)
-    return hall if hall and hall.get("lines") and not hall.get("closed") else None
+    return find_queue_hall(page.signed_in.actor)
 
 
 async def begin_serving(page: Page, secret: str) -> str | None:
     """Tell the queue that a visit has begun. Return the URL of the draft with which this person has booked."""
-    if page.cookies.read(page.request, TICKET) in (None, _NOBODY):
+    hall = hall_of(page)
+    if page.cookies.read(page.request, TICKET) is None and not (hall and hall.get("machine_calls")):
         return None
     try:
         citizen = await page.request.app.state.visits.visitor(secret)
@@ -77,6 +77,10 @@ async def _show(page: Page, status: int = 200, fault: str = "", posted: FormData
         page.cookies.set(response, TICKET, queue["ticket"]["id"] if queue["ticket"] else _NOBODY)
     else:
         page.cookies.delete(response, TICKET)
+    if queue["ticket"]:
+        page.cookies.set(response, TICKET_NUMBER, queue["ticket"]["number"])
+    else:
+        page.cookies.delete(response, TICKET_NUMBER)
     return response
 
 
@@ -115,6 +119,8 @@ async def _act(page: Page, action: str, posted: FormData) -> None:
             )
         case "next" | "missed":
             await page.call(cases.call_next, None if ticket in ("", _NOBODY) else ticket, action == "missed")
+        case "open" | "paused" | "closed":
+            await page.call(cases.set_counter_state, action)
         case "again":
             await page.call(cases.call_again, ticket)
         case "finish" | "transfer":
@@ -130,7 +136,9 @@ async def _act(page: Page, action: str, posted: FormData) -> None:
 async def _issue(page: Page, posted: FormData) -> Response:
     hall, line = page.signed_in.actor.hall or "", text_in(posted, "line")
     key = text_in(posted, "key")
-    ticket = await page.call(cases.take_ticket, hall, line, key and key + line, "priority" in posted)
+    # Version skew with 0.5: it does not take this parameter, and never asks for it.
+    optional = {"despite_full": True} if "despite" in posted else {}
+    ticket = await page.call(cases.take_ticket, hall, line, key and key + line, "priority" in posted, **optional)
     url = f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}"
     return page.render(
         "counter/queue_ticket.html",

@@ -13,6 +13,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor, delete_session_cookies
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
+from gateway.pages.auth.sign_out_cleanup import close_counter
 from gateway.pages.cases import search
 from gateway.pages.counter import card_reader, queue
 from gateway.pages.counter.card_reader import Card
@@ -287,6 +288,7 @@ async def end_visit(page: ThisPage) -> Response:
 @router.post("/logout")
 async def sign_out(page: ThisPage) -> Response:
     """Sign the clerk out, and end the visit of the citizen for whom they act."""
+    await close_counter(page)
     state = page.request.app.state
     visiting, clerk, session = (page.cookies.read(page.request, name) for name in (VISIT, CLERK, SESSION))
     if visiting:

@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
-from starlette.responses import Response
+from contextlib import suppress
 
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from chassis.domain.working_days import LOCAL
+from chassis.util import clock
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
-from gateway.web.page import PollingPage
+from gateway.web.confirm_page import Confirmation, render_confirmation
+from gateway.web.page import PollingPage, ThisPage
+from onehall.contracts.errors import ActionNotAllowed
 
 router = APIRouter()
 
@@ -16,10 +22,33 @@ router = APIRouter()
 async def show_board(page: PollingPage, hall: str) -> Response:
     found = find_hall(hall)
     board = await page.request.app.state.boards.get(hall, lambda: page.rpc.call(cases.get_board, hall))
-    return page.render("halls/board.html", hall=found, board=board)
+    return page.render("halls/board.html", hall=found, board=board, time=f"{clock.now().astimezone(LOCAL):%H:%M}")
 
 
 @router.get("/tickets/{ticket}")
 async def show_ticket(page: PollingPage, ticket: str) -> Response:
     status = await page.rpc.call(cases.get_ticket_status, ticket)
     return page.render("halls/ticket_status.html", hall=find_hall(status["hall"]), ticket=status)
+
+
+@router.get("/tickets/{ticket}/give-up")
+async def confirm_giving_up(page: ThisPage, ticket: str) -> Response:
+    status = await page.rpc.call(cases.get_ticket_status, ticket)
+    url = f"/tickets/{status['id']}"
+    if status["state"] != "waiting":
+        return RedirectResponse(url, 303)
+    t = page.translate
+    title = t("board.give-up-ask", number=status["number"])
+    question = Confirmation(
+        title, [t("board.give-up-ends")], t("board.give-up"), t("board.keep"), f"{url}/give-up", url
+    )
+    return render_confirmation(page, question)
+
+
+@router.post("/tickets/{ticket}/give-up")
+async def give_up_ticket(page: ThisPage, ticket: str) -> Response:
+    await page.form()
+    # the ticket's page says what has become of it meanwhile
+    with suppress(ActionNotAllowed):
+        await page.rpc.call(cases.give_up_ticket, ticket)
+    return RedirectResponse(f"/tickets/{ticket}", 303)

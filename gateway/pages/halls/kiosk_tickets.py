@@ -5,6 +5,7 @@ Anybody can open a kiosk's pages at home, so only a browser that a clerk has pai
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any, Final
 from uuid import uuid4
 
@@ -13,7 +14,8 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway import city
-from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING
+from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING, KIOSK_PAPER
+from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
@@ -24,32 +26,64 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, N
 router = APIRouter()
 
 _SECONDS: Final = {"code": 10 * 60, "cookie": 365 * 24 * 3600}
+_PAPERS: Final = ("a4", "slip", "none")
 
 
 @router.get("/hall/pairing")
 async def show_pairing_code(page: ThisPage) -> Response:
+    return await _pairings(page)
+
+
+@router.post("/hall/pairing")
+async def revoke_pairing(page: ThisPage) -> Response:
+    try:
+        await page.call(cases.revoke_kiosk, text_in(await page.form(), "remove"))
+    except ActionNotAllowed:
+        return await _pairings(page, 409, page.translate("board.revoke-later"))
+    return RedirectResponse("/hall/pairing", 303)
+
+
+async def _pairings(page: Page, status: int = 200, fault: str = "") -> Response:
     clerk = page.actor
     if not clerk.has_role("clerk") or clerk.hall is None:
         raise NotPermitted("pair_kiosk")
     code = _encrypt(page, "code", [clerk.hall, uuid4().hex[:12]])
-    return page.render("halls/pairing.html", hall=find_hall(clerk.hall), code=code, qr=inline_svg(code))
+    kiosks = []
+    # Version skew with 0.5: it keeps no list of kiosks. Neither does a hall without lines.
+    with suppress(UnknownMethod, NotFound):
+        kiosks = await page.call(cases.get_kiosks)
+    hall = find_hall(clerk.hall)
+    return page.render(
+        "halls/pairing.html", status, hall=hall, code=code, qr=inline_svg(code), kiosks=kiosks, fault=fault
+    )
 
 
 @router.post("/kiosk/pairing")
 async def pair(page: ThisPage) -> Response:
-    pairing = _decrypt(page, "code", text_in(await page.form(), "code"))
+    posted = await page.form()
+    pairing = _decrypt(page, "code", text_in(posted, "code"))
     if pairing is None:
         return page.render("halls/kiosk_unpaired.html", 422, fault=page.translate("board.pair-wrong"))
     response = RedirectResponse("/kiosk/ticket", 303)
     page.cookies.set(response, KIOSK_PAIRING, _encrypt(page, "cookie", pairing), _SECONDS["cookie"])
+    page.cookies.set(response, KIOSK_PAPER, _known_paper(text_in(posted, "paper")), _SECONDS["cookie"])
     page.cookies.set(response, KIOSK_HALL, pairing[0], _SECONDS["cookie"])
     return response
 
 
 @router.get("/kiosk/ticket")
-async def show_lines(page: ThisPage) -> Response:
+async def show_choice(page: ThisPage, step: str = "") -> Response:
+    """Ask whether to take a number or to check in. `step` is the answer."""
     kiosk = paired_kiosk(page)
-    return await _lines(page, kiosk) if kiosk else page.render("halls/kiosk_unpaired.html", fault="")
+    if kiosk is None:
+        return page.render("halls/kiosk_unpaired.html", fault="")
+    try:
+        # Version skew with 0.5: it cannot revoke a pairing.
+        with suppress(UnknownMethod):
+            await page.rpc.by(kiosk).call(cases.confirm_kiosk, str(kiosk.hall))
+    except NotPermitted:
+        return _unpair(page)
+    return await _ask(page, kiosk, step)
 
 
 @router.post("/kiosk/ticket")
@@ -64,11 +98,29 @@ async def take_number(page: ThisPage) -> Response:
         else:
             ticket = await rpc.call(cases.issue_ticket, hall, line, line + text_in(posted, "key"))
     except (ActionNotAllowed, NotFound, InvalidInput) as error:
-        return await _lines(page, kiosk, _reason(page, error))
+        return await _ask(page, kiosk, "check-in" if "code" in posted else "take", _reason(page, error))
+    except NotPermitted:
+        return _unpair(page)
+    paper = _known_paper(page.cookies.read(page.request, KIOSK_PAPER))
     qr = inline_svg(f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}")
     return page.render(
-        "halls/kiosk_ticket.html", hall=find_hall(hall), ticket=ticket, issued=clock.now().isoformat(), qr=qr
+        "halls/kiosk_ticket.html",
+        hall=find_hall(hall),
+        ticket=ticket,
+        issued=clock.now().isoformat(),
+        qr=qr,
+        paper=paper,
     )
+
+
+def _known_paper(paper: str | None) -> str:
+    return paper if paper and paper in _PAPERS else _PAPERS[0]
+
+
+def _unpair(page: Page) -> Response:
+    response = page.render("halls/kiosk_unpaired.html", 403, fault="")
+    page.cookies.delete(response, KIOSK_PAIRING)
+    return response
 
 
 def _reason(page: Page, error: ServiceError) -> str:
@@ -76,13 +128,17 @@ def _reason(page: Page, error: ServiceError) -> str:
         booked: Any = error.faults[0]["value"]
         at = page.translate.moment(booked["starts_at"], zone=page.request.app.state.zone)
         return page.translate("board.elsewhere", hall=page.translate.pick(find_hall(booked["hall"])["name"]), at=at)
+    if "day-full" in error.args:
+        return page.translate("board.day-full")
     return page.translate("board.no-booking" if error.args[0] == "booking" else "board.no-numbers")
 
 
-async def _lines(page: Page, kiosk: Actor, fault: str = "") -> Response:
+async def _ask(page: Page, kiosk: Actor, step: str, fault: str = "") -> Response:
     board = await page.rpc.call(cases.get_board, str(kiosk.hall))
     status = 409 if fault else 200
-    return page.render("halls/kiosk_lines.html", status, lines=board["lines"], key=uuid4().hex, fault=fault)
+    return page.render(
+        "halls/kiosk_lines.html", status, board=board, step=step, device=kiosk.subject, key=uuid4().hex, fault=fault
+    )
 
 
 def paired_kiosk(page: Page) -> Actor | None:

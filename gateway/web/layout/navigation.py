@@ -5,11 +5,14 @@ from __future__ import annotations
 from functools import cache
 from typing import Final, NamedTuple
 
+from gateway import city
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, Channel
 from gateway.auth.sessions import Visitor
 from onehall.contracts.actors import Actor
+from onehall.contracts.city import Hall
 
 COUNTER: Final = "/hall/"
+QUEUE: Final = "/hall/queue"
 GUIDE: Final = "/help/staff"
 _AT_CASES: Final = frozenset({"clerk", "officer"})
 
@@ -26,6 +29,7 @@ class Link(NamedTuple):
 _WORK: Final = (
     ({"officer"}, Link("work", "/work", "work.title", "list-check")),
     ({"clerk"}, Link("work", COUNTER, "navigation.counter", "user-check")),
+    ({"clerk"}, Link("work", QUEUE, "queue.title", "users")),
     ({"clerk", "officer"}, Link("work", "/cases", "cases-filter.of-department", "folders")),
     ({"officer"}, Link("work", "/work/messages", "navigation.messages", "message")),
     ({"officer"}, Link("work", "/work/rectifications", "rectification.list-title", "star")),
@@ -67,6 +71,13 @@ def guide_at(channel: Channel, visitor: Visitor | None) -> str:
     return GUIDE if is_staff else ""
 
 
+def find_queue_hall(actor: Actor) -> Hall | None:
+    """Return the hall in which somebody works, if it has a queue."""
+    hall = city.current().hall(actor.hall) if actor.hall else None
+    return hall if hall and hall.get("lines") and not hall.get("closed") else None
+
+
 @cache
-def work_of(roles: frozenset[str], *, has_hall: bool) -> tuple[Link, ...]:
-    return tuple(link for needed, link in _WORK if needed & roles and (has_hall or link.path != COUNTER))
+def work_of(roles: frozenset[str], *, has_hall: bool, has_queue: bool = False) -> tuple[Link, ...]:
+    is_shown = {COUNTER: has_hall, QUEUE: has_hall and has_queue}
+    return tuple(link for needed, link in _WORK if needed & roles and is_shown.get(link.path, True))

@@ -1,13 +1,16 @@
 """What boards, kiosks and queue machines learn of a hall's lines. None of it names a person."""
 
-from __future__ import annotations
+from typing import NotRequired, TypedDict
 
-from typing import TypedDict
+from onehall.contracts.responses.queue_tickets import Outlook
+
+# Version skew with 0.5: it responds without what is not required.
 
 
 class BoardCall(TypedDict):
     number: str
     counter: int
+    counter_label: NotRequired[str | None]
     calls: int
 
 
@@ -16,6 +19,7 @@ class LineWait(TypedDict):
     name: dict[str, str]
     waiting: int
     minutes: int
+    outlook: NotRequired[Outlook]
 
 
 class Board(TypedDict):
@@ -23,6 +27,21 @@ class Board(TypedDict):
 
     calls: list[BoardCall]
     lines: list[LineWait]
+    upcoming: NotRequired[list[str]]
+    missed: NotRequired[list[str]]
+    is_closed: NotRequired[bool]
+
+
+class CounterView(TypedDict):
+    number: int
+    lines: list[str]
+    state: str
+
+
+class PairedKiosk(TypedDict):
+    device: str
+    first_used_at: str
+    last_used_at: str
 
 
 class LongWaits(TypedDict):
@@ -68,5 +87,6 @@ class TicketFigures(TypedDict):
 
 class HallFigures(TypedDict):
     lines: list[LineWait]
+    counters: NotRequired[list[CounterView]]
     by_line: list[TicketFigures]
     by_hour: list[TicketFigures]

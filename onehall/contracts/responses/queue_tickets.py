@@ -1,8 +1,13 @@
 """The responses and limits of the queue in a hall."""
 
-from typing import Final, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 MAX_COUNTER: Final = 999
+COUNTER_STATES: Final = ("open", "paused", "closed")
+
+Outlook = Literal["open", "unstaffed", "full", "closed"]
+"""`unstaffed`: no open counter serves the line, so the wait is unknown. `full`: the call would come after closing time.
+`closed`: the line issues no numbers now."""
 
 
 class TicketView(TypedDict):
@@ -16,6 +21,10 @@ class TicketView(TypedDict):
     counter: int | None
     ahead: int
     minutes: int
+    # Version skew with 0.5: it responds without what is not required.
+    outlook: NotRequired[Outlook]
+    counter_label: NotRequired[str | None]
+    starts_at: NotRequired[str | None]
 
 
 class QueuedTicket(TypedDict):
@@ -38,6 +47,8 @@ class QueueView(TypedDict):
     waiting: dict[str, int]
     upcoming: list[QueuedTicket]
     missed: list[QueuedTicket]
+    # Version skew with 0.5: it responds without what is not required.
+    state: NotRequired[str]
 
 
 class OwnTicket(TypedDict):

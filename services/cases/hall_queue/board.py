@@ -2,55 +2,70 @@
 
 from __future__ import annotations
 
-import math
+from collections import Counter
+from datetime import datetime
 from typing import Final
 
-from sqlalchemy import text
-
-from chassis.domain.places import Hall
-from chassis.domain.working_days import day_of
-from onehall.contracts.errors import NotFound
 from onehall.contracts.responses.hall_board import Board, BoardCall, LineWait
 from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import line_schedule, store, tickets
+from services.cases.hall_queue import line_schedule, snapshot, tickets
+from services.cases.hall_queue.snapshot import Snapshot
+from services.cases.hall_queue.store import Ticket
 
-_WAITING: Final = text(
-    """
-    SELECT line, count(*) AS people,
-           (SELECT count(*) FROM counters WHERE hall = :hall AND day = :day AND line = ANY(lines)) AS staffed
-    FROM tickets WHERE hall = :hall AND day = :day AND state = 'waiting' GROUP BY line
-    """
-)
-_CALLS: Final = text(
-    """
-    SELECT number, counter, calls FROM tickets WHERE hall = :hall AND day = :day AND state IN ('called', 'serving')
-    ORDER BY state = 'serving', called_at DESC, id LIMIT 999
-    """
-)
+MAX_LISTED: Final = 6
 
 
 def get_board(tx: Transaction, hall: str) -> Board:
-    known = line_schedule.require_hall(tx, hall)
-    rows = tx.session.execute(_CALLS, {"hall": hall, "day": day_of(tx.now)})
-    calls = [BoardCall(number=row.number, counter=row.counter, calls=row.calls) for row in rows]
-    return Board(calls=calls, lines=line_waits(tx, known))
+    queue = snapshot.load_cached(tx, line_schedule.require_hall(tx, hall))
+    called = [ticket for ticket in queue.tickets if ticket.state in ("called", "serving")]
+    called.sort(key=lambda ticket: _rank_call(ticket, tx.now), reverse=True)
+    missed = [ticket for ticket in queue.tickets if ticket.state == "missed"]
+    missed.sort(key=lambda ticket: (ticket.ended_at, ticket.id), reverse=True)
+    return Board(
+        calls=[_describe_call(ticket) for ticket in called],
+        lines=line_waits(tx, queue),
+        upcoming=_list_upcoming(queue),
+        missed=[ticket.number or "" for ticket in missed[:MAX_LISTED]],
+        is_closed=queue.is_closed,
+    )
 
 
-def line_waits(tx: Transaction, hall: Hall) -> list[LineWait]:
-    rows = tx.session.execute(_WAITING, {"hall": hall.code, "day": day_of(tx.now)})
-    counts = {row.line: (row.people, row.staffed) for row in rows}
+def line_waits(tx: Transaction, queue: Snapshot) -> list[LineWait]:
+    people = Counter(ticket.line for ticket in queue.tickets if ticket.state == "waiting")
+    calendar = tx.calendars.of(queue.hall.region)
     waits = []
-    for letter, line in hall.lines.items():
-        people, staffed = counts.get(letter, (0, 0))
-        minutes = math.ceil(people * line["minutes"] / line_schedule.counters_of(hall, line, staffed))
-        waits.append(LineWait(letter=letter, name=dict(line["name"]), waiting=people, minutes=minutes))
+    for letter, line in queue.hall.lines.items():
+        _, minutes, outlook = queue.forecast.lines[letter]
+        if queue.is_closed or not line_schedule.is_open(line, tx.now, calendar):
+            outlook = "closed"
+        waits.append(
+            LineWait(letter=letter, name=dict(line["name"]), waiting=people[letter], minutes=minutes, outlook=outlook)
+        )
     return waits
 
 
 def get_ticket_status(tx: Transaction, ticket: str) -> TicketView:
     """Whoever knows a ticket's random id may follow it."""
-    found = store.get(tx.session, ticket)
-    if found is None or found.number is None:
-        raise NotFound("ticket", "")
-    return tickets.view(tx, found)
+    return tickets.view(tx, tickets.require_ticket(tx, ticket), snapshot.load_cached)
+
+
+def _rank_call(ticket: Ticket, now: datetime) -> tuple[bool, datetime, str]:
+    """A screen has room for a few calls, so the latest one goes to the top, also if it is a repeated one."""
+    announced_at = max(filter(None, (ticket.called_at, ticket.recalled_at)), default=ticket.serving_at or now)
+    is_awaited = ticket.state == "called" or announced_at > (ticket.serving_at or now)
+    return is_awaited, announced_at, ticket.id
+
+
+def _describe_call(ticket: Ticket) -> BoardCall:
+    return BoardCall(
+        number=ticket.number or "", counter=ticket.counter or 0, counter_label=ticket.counter_label, calls=ticket.calls
+    )
+
+
+def _list_upcoming(queue: Snapshot) -> list[str]:
+    if queue.hall.machine_calls:
+        # a machine has an order of its own
+        return []
+    numbers = {ticket.id: ticket.number or "" for ticket in queue.tickets}
+    return [numbers[key] for key, wait in queue.forecast.tickets.items() if wait.outlook != "unstaffed"][:MAX_LISTED]

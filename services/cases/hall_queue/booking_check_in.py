@@ -1,4 +1,4 @@
-"""Check-in: a booking gets its number. Whoever comes much too early or too late waits like a walk-in."""
+"""Check-in: a booking gets its number. Whoever comes early keeps the time. Whoever is late waits like a walk-in."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from sqlalchemy import ColumnElement
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
-from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import bookings, store, tickets
+from services.cases.hall_queue.forecast import LATE
 
 EARLY: Final = timedelta(minutes=30)
-LATE: Final = timedelta(minutes=15)
 _OPEN: Final = ("booked", "waiting", "called", "serving")
 
 
@@ -32,8 +32,7 @@ def check_in_person(tx: Transaction, accounts: list[str]) -> TicketView:
 
 def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketView:
     # a machine that calls replaces the number with its own (`ticket_machines.report_ticket`)
-    is_machine = tx.actor.subject == tx.actor.client and tx.actor.channel != "kiosk"
-    day = store.lock_day(tx.session, here.code, day_of(tx.now)) if is_machine else tickets.lock_today(tx, here)
+    day = store.lock_day(tx.session, here.code, day_of(tx.now))
     hall, today = day.hall, day.day
     found = store.find(tx.session, which, store.tickets.c.state.in_(_OPEN))
     if not found:
@@ -49,6 +48,10 @@ def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketVi
         booked = {"hall": ticket.hall, "starts_at": starts_at.astimezone(LOCAL).isoformat()}
         raise InvalidInput([{"pointer": "/code", "rule": "elsewhere", "value": booked}])
     if ticket.state == "booked":
-        here_today = store.change(tx.session, ticket, day=today, starts_at=starts_at if is_on_time else None)
+        if day.closed or here.is_closed_on(today):
+            raise ActionNotAllowed("check_in", "closed")
+        here_today = store.change(
+            tx.session, ticket, day=today, starts_at=starts_at if tx.now <= starts_at + LATE else None
+        )
         ticket = tickets.arrive(tx, day, here_today)
     return tickets.view(tx, ticket)

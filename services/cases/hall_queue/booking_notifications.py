@@ -35,7 +35,7 @@ def notify(session: Session, ticket: Ticket, change: str) -> None:
         hall=ticket.hall,
         starts_at=ticket.starts_at.astimezone(LOCAL).isoformat() if ticket.starts_at else "-",
         queue_number=ticket.number or "-",
-        counter=str(ticket.counter or "-"),
+        counter=str(ticket.counter_label or ticket.counter or "-"),
     )
     outbox.add(session, event, sequence=1, actor=SYSTEM)
 

@@ -8,22 +8,18 @@ from typing import Any, Final
 
 from sqlalchemy import Row, select, text
 
-from chassis.db.pipelining import with_next
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from onehall.contracts.responses.queue_tickets import MAX_COUNTER, QueuedTicket, QueueView
+from onehall.contracts.responses.queue_tickets import COUNTER_STATES, MAX_COUNTER, QueuedTicket, QueueView
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import booking_notifications, store
-from services.cases.hall_queue.call_order import in_calling_order
+from services.cases.hall_queue import booking_notifications, counter_states, forecast, store
+from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines
 from services.cases.hall_queue.line_schedule import require_line
 from services.cases.hall_queue.store import Day, Ticket, counters
 from services.cases.hall_queue.tickets import can_return, lock_today, require_clerk
 
 MAX_UPCOMING: Final = 10
 _OWN = select(counters).where(text("hall = :hall AND day = :day AND clerk = :clerk"))
-_SEAT = with_next(
-    text("UPDATE counters SET ticket = CAST(:ticket AS uuid) WHERE hall = :hall AND day = :day AND number = :number")
-)
 _OPEN_DRAFT = text(
     "SELECT true FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant AND expires_at > :now"
 )
@@ -37,34 +33,48 @@ def choose_counter(tx: Transaction, number: int, lines: list[str], takes_over: b
     if not lines:
         raise InvalidInput([Fault(pointer="/lines", rule="minItems", value=1)])
     letters = sorted({require_line(hall, letter)["letter"] for letter in lines})
+    counter_states.schedule_idle_check(tx, hall.code)
     day, clerk = lock_today(tx, hall), tx.actor.subject
     today = {"hall": hall.code, "day": day.day}
     own = _counter_of(tx)
     there = tx.session.execute(select(counters).filter_by(**today, number=number)).first()
     if own and own.number != number and _ticket_at(tx, own):
         raise ActionNotAllowed("choose_counter", "serving")
-    if there and there.clerk != clerk and not takes_over:
+    if there and there.clerk != clerk and there.state != "closed" and not takes_over:
         raise ActionNotAllowed("choose_counter", "taken")
     tx.session.execute(
         counters.delete().filter_by(**today).where((counters.c.number == number) | (counters.c.clerk == clerk))
     )
     tx.session.execute(
         counters.insert().values(
-            **today, number=number, clerk=clerk, lines=letters, ticket=there.ticket if there else None
+            **today, number=number, clerk=clerk, lines=letters, ticket=there.ticket if there else None, active_at=tx.now
         )
     )
 
 
+def set_counter_state(tx: Transaction, state: str) -> None:
+    if state not in COUNTER_STATES:
+        raise InvalidInput([Fault(pointer="/state", rule="enum", value=list(COUNTER_STATES))])
+    _, counter, current = _lock(tx)
+    if state == "open":
+        counter_states.save(tx, counter, counter.ticket)
+    else:
+        counter_states.leave(tx, counter, current, state)
+
+
 def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) -> QueuedTicket | None:
-    """End the ticket at the counter, and call the next. Return the one that is there now."""
+    """End the ticket at the counter, and call the next, which opens the counter. Return the one that is there now."""
     day, counter, current = _lock(tx)
     if finishes != (current.id if current else None):
         return _listed(current) if current else None
     if current:
         store.change(tx.session, current, state="missed" if is_missed else "served", ended_at=tx.now)
+        if not is_missed:
+            forecast.record_visit(require_clerk(tx), day, current, tx.now)
     order = _order(tx, store.front_of_lines(tx.session, day.hall, day.day, MAX_UPCOMING), counter.lines, day.calls)
-    _seat(tx, counter, order[0].id if order else None)
+    counter_states.save(tx, counter, order[0].id if order else None)
     if not order:
+        store.save_counts(tx.session, day)
         return None
     first = order[0]
     day.calls[first.line] = day.calls.get(first.line, 0) + 1
@@ -79,22 +89,27 @@ def call_next(tx: Transaction, finishes: str | None, is_missed: bool = False) ->
 
 
 def call_again(tx: Transaction, ticket: str) -> None:
-    _, _, current = _lock(tx)
+    _, counter, current = _lock(tx)
     if current and current.id == ticket:
-        store.change(tx.session, current, calls=current.calls + 1)
+        store.change(tx.session, current, calls=current.calls + 1, recalled_at=tx.now)
+        counter_states.save(tx, counter, current.id)
 
 
 def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None:
-    """Free the counter without calling anybody. With a `line`, the ticket waits there with its number and arrival."""
-    _, counter, current = _lock(tx)
+    """End the ticket and pause. With a `line`, the ticket waits there with its number and arrival instead, and the
+    counter stays open."""
+    day, counter, current = _lock(tx)
     if current is None or current.id != ticket:
         return
     if line is None:
         store.change(tx.session, current, state="served", ended_at=tx.now)
+        forecast.record_visit(require_clerk(tx), day, current, tx.now)
+        store.save_counts(tx.session, day)
+        counter_states.save(tx, counter, None, "paused")
     else:
         require_line(require_clerk(tx), line)
         store.change(tx.session, current, state="waiting", line=line, counter=None, serving_at=None)
-    _seat(tx, counter, None)
+        counter_states.save(tx, counter, None)
 
 
 def begin_serving(tx: Transaction) -> str | None:
@@ -106,7 +121,13 @@ def begin_serving(tx: Transaction) -> str | None:
     if not (actor.counter and actor.act):
         raise NotPermitted("queue")
     store.lock_day(tx.session, actor.counter, day_of(tx.now))
-    ticket = _ticket_at(tx, _counter_of(tx))
+    hall = tx.places.halls.get(actor.counter)
+    ticket = None
+    if hall and hall.machine_calls:
+        ticket = _receive_holder(tx, hall.code)
+    elif counter := _counter_of(tx):
+        ticket = _ticket_at(tx, counter)
+        counter_states.save(tx, counter, counter.ticket, counter.state)
     if ticket is None:
         return None
     if ticket.state == "called":
@@ -115,6 +136,23 @@ def begin_serving(tx: Transaction) -> str | None:
         return None
     is_open = tx.session.execute(_OPEN_DRAFT, {"id": ticket.draft, "applicant": actor.subject, "now": tx.now}).scalar()
     return ticket.draft if is_open else None
+
+
+def _receive_holder(tx: Transaction, hall: str) -> Ticket | None:
+    """Find today's booking by its holder, because clerks choose no counter where a machine calls."""
+    columns = store.tickets.c
+    found = store.find(
+        tx.session,
+        columns.hall == hall,
+        columns.day == day_of(tx.now),
+        columns.state.in_(("booked", "waiting", "called", "serving")),
+        (columns.account == tx.actor.subject) | (columns.agent == tx.actor.subject),
+    )
+    ticket = min(found, key=lambda held: (held.counter is None, held.starts_at or tx.now, held.id), default=None)
+    if ticket and ticket.state == "waiting" and ticket.revision == 0:
+        # the machine has never reported it, and so will not end it
+        return store.change(tx.session, ticket, state="served", serving_at=tx.now)
+    return ticket
 
 
 def get_queue(tx: Transaction) -> QueueView:
@@ -126,19 +164,23 @@ def get_queue(tx: Transaction) -> QueueView:
     order = _order(tx, waiting, lines, store.calls_of(tx.session, hall.code, today))
     return QueueView(
         counter=counter.number if counter else None,
+        state=counter.state if counter else "closed",
         lines=lines,
         ticket=_listed(current) if current else None,
         waiting=store.count_waiting(tx.session, hall.code, today),
-        upcoming=[_listed(each) for each in order[:MAX_UPCOMING]],
+        upcoming=[_listed(each) for each in order],
         missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=lambda each: each["number"]),
     )
 
 
 def _order(tx: Transaction, waiting: list[Ticket], lines: list[str], calls: Mapping[str, int]) -> list[Ticket]:
-    # every counter calls those whose line was deleted while they waited
-    known = require_clerk(tx).lines
-    own = (each for each in waiting if each.line in lines or each.line not in known)
-    return in_calling_order(own, tx.now, sum(calls.get(letter, 0) for letter in lines))
+    served = {*lines, *find_deleted_lines(waiting, require_clerk(tx).lines)}
+    order = CallOrder(waiting, tx.now, calls)
+    upcoming: list[Ticket] = []
+    while len(upcoming) < MAX_UPCOMING and (ticket := order.peek(served, tx.now)):
+        order.call(ticket)
+        upcoming.append(ticket)
+    return upcoming
 
 
 def _lock(tx: Transaction) -> tuple[Day, Row[Any], Ticket | None]:
@@ -155,10 +197,6 @@ def _counter_of(tx: Transaction) -> Row[Any] | None:
 
 def _ticket_at(tx: Transaction, counter: Row[Any] | None) -> Ticket | None:
     return store.get(tx.session, counter.ticket) if counter and counter.ticket else None
-
-
-def _seat(tx: Transaction, counter: Row[Any], ticket: str | None) -> None:
-    tx.session.execute(_SEAT, {"hall": counter.hall, "day": counter.day, "number": counter.number, "ticket": ticket})
 
 
 def _listed(ticket: Ticket) -> QueuedTicket:

@@ -26,24 +26,19 @@ def require_line(hall: Hall, letter: str) -> Line:
     return hall.lines[letter]
 
 
-def counters_of(hall: Hall, line: Line, staffed: int | None) -> int:
-    """Return how many counters an estimate assumes. Where a machine calls, clerks choose none here."""
-    return line["places"] if hall.machine_calls else staffed or 1
-
-
 def slots(line: Line, day: date, calendar: Calendar) -> list[datetime]:
     """Return when the visits of a day begin. There are none in a year whose holidays are not announced, unless
     holidays make no difference to the line."""
     if not calendar.knows(day.year) and _follows_calendar(line):
         return []
     visit = timedelta(minutes=line["minutes"])
-    return [start + visit * n for start, end in _spans(line, day, calendar) for n in range((end - start) // visit)]
+    return [start + visit * n for start, end in spans(line, day, calendar) for n in range((end - start) // visit)]
 
 
 def is_open(line: Line, now: datetime, calendar: Calendar) -> bool:
     """Whether the line issues numbers. It also does in the lunch break, when people wait for the afternoon."""
-    spans = _spans(line, day_of(now), calendar)
-    return bool(spans) and spans[0][0] <= now < spans[-1][1]
+    today = spans(line, day_of(now), calendar)
+    return bool(today) and today[0][0] <= now < today[-1][1]
 
 
 def _follows_calendar(line: Line) -> bool:
@@ -52,7 +47,7 @@ def _follows_calendar(line: Line) -> bool:
     return not (len(days) == len(periods) and list(range(1, 8)) in days and "holidays" in days)
 
 
-def _spans(line: Line, day: date, calendar: Calendar) -> list[tuple[datetime, datetime]]:
+def spans(line: Line, day: date, calendar: Calendar) -> list[tuple[datetime, datetime]]:
     def at(time: str) -> datetime:
         return start_of(day) + timedelta(hours=int(time[:2]), minutes=int(time[3:]))
 

@@ -12,9 +12,16 @@ from chassis.messaging.event_history import after
 from onehall.contracts.city import serves
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from onehall.contracts.regions import significant
-from onehall.contracts.responses.hall_board import HallFigures, HallWaits, LongWaits, TicketFigures, UsualWait
+from onehall.contracts.responses.hall_board import (
+    CounterView,
+    HallFigures,
+    HallWaits,
+    LongWaits,
+    TicketFigures,
+    UsualWait,
+)
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import board, line_schedule
+from services.cases.hall_queue import board, line_schedule, snapshot
 
 MAX_DAYS: Final = 92
 LONG_WAIT_MINUTES: Final = 30
@@ -28,7 +35,8 @@ _TIMED: Final = """
                        AT TIME ZONE 'Asia/Shanghai')::int AS hour,
                date_part('epoch', called_at - least(called_at, greatest(arrived_at, starts_at))) / 60 AS wait,
                date_part('epoch', ended_at - called_at) / 60 AS service, arrived_at IS NOT NULL AS has_arrival
-        FROM tickets WHERE hall = ANY(:halls) AND day >= :first AND day < :end AND state NOT IN ('booked', 'cancelled')
+        FROM tickets WHERE hall = ANY(:halls) AND day >= :first AND day < :end
+        AND (number IS NOT NULL OR state NOT IN ('booked', 'cancelled'))
     )
 """
 _FIGURES: Final = """
@@ -52,7 +60,7 @@ def get_hall_waits(tx: Transaction, hall: str) -> HallWaits:
     rows = tx.session.execute(text(_TIMED + _USUAL), span)
     usual = [UsualWait(weekday=weekday, hour=hour, minutes=minutes) for weekday, hour, minutes in rows]
     closed = [day.isoformat() for day in tx.session.scalars(_CLOSED, {"hall": hall, "today": today})]
-    return HallWaits(lines=board.line_waits(tx, known), usual=usual, closed_days=closed)
+    return HallWaits(lines=board.line_waits(tx, snapshot.load_cached(tx, known)), usual=usual, closed_days=closed)
 
 
 def get_hall_figures(tx: Transaction, hall: str, days: int) -> HallFigures:
@@ -63,7 +71,11 @@ def get_hall_figures(tx: Transaction, hall: str, days: int) -> HallFigures:
     if not 1 <= days <= MAX_DAYS:
         rule, limit = ("minimum", 1) if days < 1 else ("maximum", MAX_DAYS)
         raise InvalidInput([Fault(pointer="/days", rule=rule, value=limit)])
-    figures = HallFigures(lines=board.line_waits(tx, line_schedule.require_hall(tx, hall)), by_line=[], by_hour=[])
+    queue = snapshot.load_cached(tx, line_schedule.require_hall(tx, hall))
+    counters = [
+        CounterView(number=counter.number, lines=counter.lines, state=counter.state) for counter in queue.counters
+    ]
+    figures = HallFigures(lines=board.line_waits(tx, queue), counters=counters, by_line=[], by_hour=[])
     end = day_of(tx.now) + timedelta(days=1)
     rows = tx.session.execute(
         text(_TIMED + _FIGURES), {"halls": [hall], "first": end - timedelta(days=days), "end": end}

@@ -42,6 +42,7 @@ hall_days = Table(
     Column("numbers", JSONB),
     Column("calls", JSONB),
     Column("closed", Boolean),
+    Column("visits", JSONB),
 )
 tickets = Table(
     "tickets",
@@ -53,13 +54,13 @@ tickets = Table(
     Column("needs_call", Boolean),
     Column("moves", Integer),
     Column("day", Date),
-    *(Column(name, Text) for name in ("hall", "line", "state", "number", "code", "machine_key")),
+    *(Column(name, Text) for name in ("hall", "line", "state", "number", "code", "machine_key", "counter_label")),
     *(Column(name, Text) for name in ("account", "item", "draft", "case_number")),
     *(Column(name, Boolean) for name in ("priority", "has_returned")),
     *(Column(name, Integer) for name in ("counter", "calls", "revision")),
     *(
         Column(f"{name}_at", DateTime(timezone=True))
-        for name in ("starts", "booked", "arrived", "called", "serving", "ended")
+        for name in ("starts", "booked", "arrived", "called", "recalled", "serving", "ended")
     ),
 )
 counters = Table(
@@ -71,12 +72,15 @@ counters = Table(
     Column("clerk", Text),
     Column("lines", ARRAY(Text)),
     Column("ticket", Uuid(as_uuid=False)),
+    Column("state", Text),
+    Column("active_at", DateTime(timezone=True)),
 )
 
 
 @dataclass(frozen=True, slots=True)
 class Day:
-    """`numbers` and `calls` count, by line, the tickets that were issued and called."""
+    """`numbers` and `calls` count, by line, the tickets that were issued and called. `visits` has the number and
+    the total minutes of the measured visits."""
 
     hall: str
     day: date
@@ -84,6 +88,16 @@ class Day:
     numbers: dict[str, int]
     calls: dict[str, int]
     closed: bool
+    visits: dict[str, list[float]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class HallCounter:
+    number: int
+    lines: list[str]
+    ticket: str | None
+    state: str
+    active_at: datetime
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,11 +129,13 @@ class Ticket:
     case_number: str | None = None
     priority: bool = False
     counter: int | None = None
+    counter_label: str | None = None
     calls: int = 0
     has_returned: bool = False
     booked_at: datetime | None = None
     arrived_at: datetime | None = None
     called_at: datetime | None = None
+    recalled_at: datetime | None = None
     serving_at: datetime | None = None
     ended_at: datetime | None = None
     machine_key: str | None = None
@@ -133,15 +149,11 @@ _MAY_OVERTAKE: Final = "priority OR starts_at IS NOT NULL"
 _LOCK = text(
     "INSERT INTO hall_days (hall, day) VALUES (:hall, :day)"
     " ON CONFLICT (hall, day) DO UPDATE SET version = hall_days.version + 1"
-    " RETURNING hall, day, version, numbers, calls, closed"
+    " RETURNING hall, day, version, numbers, calls, closed, visits"
 )
 _CALLS = select(hall_days.c.calls).where(text(_OF_DAY))
 _GET = select(tickets).where(tickets.c.id == bindparam("ticket"))
 _CHANGE = tickets.update().where(tickets.c.id == bindparam("ticket"))
-_NOT_BEHIND = text(
-    f"SELECT CAST(id AS text), number, priority, starts_at, arrived_at {_WAITING}"
-    f" AND line = :line AND (arrived_at <= :arrived_at OR {_MAY_OVERTAKE})"
-)
 _FRONT = select(tickets).where(
     text(
         "id = ANY(ARRAY(SELECT id FROM ("  # noqa: S608 (made of constants)
@@ -149,7 +161,10 @@ _FRONT = select(tickets).where(
         f" AS is_near {_WAITING}) AS waiting WHERE is_near))"
     )
 )
-_STAFFED = text("SELECT count(*) FROM counters WHERE hall = :hall AND day = :day AND :line = ANY(lines)")
+_USE_KIOSK = text(
+    "INSERT INTO kiosks (hall, device, first_used_at, last_used_at) VALUES (:hall, :device, :now, :now)"
+    " ON CONFLICT (hall, device) DO UPDATE SET last_used_at = :now RETURNING revoked_at IS NULL"
+)
 _COUNT = text(f"SELECT line, count(*) {_WAITING} GROUP BY line")
 
 
@@ -164,7 +179,7 @@ def lock_day(session: Session, hall: str, day: date) -> Day:
 
 def save_counts(session: Session, day: Day) -> None:
     this_day = hall_days.update().filter_by(hall=day.hall, day=day.day)
-    session.execute(with_next(this_day.values(numbers=day.numbers, calls=day.calls)))
+    session.execute(with_next(this_day.values(numbers=day.numbers, calls=day.calls, visits=day.visits)))
 
 
 def calls_of(session: Session, hall: str, day: date) -> dict[str, int]:
@@ -199,16 +214,6 @@ def of_day(session: Session, hall: str, day: date, *states: str) -> list[Ticket]
     return find(session, tickets.c.hall == hall, tickets.c.day == day, *in_states)
 
 
-def waiting_beside(session: Session, ticket: Ticket) -> list[Ticket]:
-    """Return the ticket and all in its line who may be called before it, with only the fields that decide the order."""
-    same: dict[str, Any] = {"hall": ticket.hall, "day": ticket.day, "line": ticket.line}
-    rows = session.execute(_NOT_BEHIND, same | {"arrived_at": ticket.arrived_at}).all()
-    return [
-        Ticket(id=key, state="waiting", number=number, priority=priority, starts_at=starts, arrived_at=arrived, **same)
-        for key, number, priority, starts, arrived in rows
-    ]
-
-
 def front_of_lines(session: Session, hall: str, day: date, calls: int) -> list[Ticket]:
     """Return all whom the next `calls` can reach: the first arrivals of each line, and whoever may overtake them."""
     return [Ticket(**row._asdict()) for row in session.execute(_FRONT, {"hall": hall, "day": day, "calls": calls})]
@@ -218,5 +223,6 @@ def count_waiting(session: Session, hall: str, day: date) -> dict[str, int]:
     return {row[0]: row[1] for row in session.execute(_COUNT, {"hall": hall, "day": day})}
 
 
-def count_staffed(session: Session, hall: str, day: date, line: str) -> int:
-    return int(session.execute(_STAFFED, {"hall": hall, "day": day, "line": line}).scalar_one())
+def use_kiosk(session: Session, hall: str, device: str, now: datetime) -> bool:
+    """Record that a kiosk is in use. Return whether it is still paired."""
+    return bool(session.execute(_USE_KIOSK, {"hall": hall, "device": device, "now": now}).scalar())

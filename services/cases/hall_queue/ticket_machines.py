@@ -6,7 +6,8 @@ from collections import Counter
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis.db import rate_limits
+from chassis.db import feature_gates, rate_limits
+from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, Fault, IdempotencyKeyReused, InvalidInput, NotFound
@@ -14,7 +15,7 @@ from onehall.contracts.responses.hall_board import BookedTime
 from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.rate_limits import too_many
-from services.cases.hall_queue import booking_notifications, line_schedule, store, tickets
+from services.cases.hall_queue import booking_notifications, forecast, line_schedule, snapshot, store, tickets
 
 KIOSK_TICKETS: Final = rate_limits.Rule("kiosk-ticket", 30, timedelta(seconds=5))
 """Counted by device, because a whole hall shares one IP address."""
@@ -43,30 +44,67 @@ def issue_ticket(tx: Transaction, hall: str, line: str, key: str) -> TicketView:
 
 
 def report_ticket(
-    tx: Transaction, hall: str, key: str, number: str, state: str, counter: int | None, revision: int
+    tx: Transaction,
+    hall: str,
+    key: str,
+    number: str,
+    state: str,
+    counter: int | None,
+    revision: int,
+    line: str | None = None,
+    counter_label: str | None = None,
 ) -> TicketView:
     known = tickets.require_issuer(tx, hall)
     if not known.machine_calls:
         raise ActionNotAllowed("report_ticket", "platform-calls")
-    line = line_schedule.require_line(known, number[:1])["letter"]
+    # Version skew with 0.5: its board would send people to counter 3 instead of A3.
+    if counter_label and not feature_gates.is_finished(tx.session, "0.6.0"):
+        raise ActionNotAllowed("report_ticket", "upgrade")
+    if counter is None and counter_label:
+        counter = int("".join(filter(str.isdecimal, counter_label))[-3:] or 0) or None
     if counter is None and state in ("called", "serving"):
         raise InvalidInput([Fault(pointer="/counter", rule="required", value=None)])
-    day, columns = store.lock_day(tx.session, hall, day_of(tx.now)).day, store.tickets.c
+    locked = store.lock_day(tx.session, hall, day_of(tx.now))
+    day = locked.day
+    columns = store.tickets.c
     # a booking that has checked in is reported under its id, so that its holder is notified
     booking = store.get(tx.session, key)
     is_meant = columns.id == booking.id if booking else columns.machine_key == key
     found = store.find(tx.session, columns.hall == hall, columns.day == day, is_meant)
     if booking and not found:
         raise NotFound("ticket", "")
+    line = line_schedule.require_line(known, line or _infer_line(known, number, found))["letter"]
     new = store.Ticket(hall=hall, line=line, day=day, state=state, machine_key=key)
     ticket = found[0] if found else store.add(tx.session, new)
     if revision > ticket.revision:
         values: dict[str, Any] = {"line": line, "number": number, "state": state, "counter": counter}
         values[_TIME_OF[state]] = getattr(ticket, _TIME_OF[state]) or tx.now
+        values["counter_label"] = counter_label
+        if state == "called":
+            values["recalled_at"] = tx.now
+        if state == "served" and ticket.state != "served":
+            forecast.record_visit(known, locked, ticket, tx.now)
+            store.save_counts(tx.session, locked)
         ticket = store.change(tx.session, ticket, revision=revision, calls=ticket.calls + (state == "called"), **values)
         if state == "called":
             booking_notifications.notify(tx.session, ticket, "called")
     return tickets.view(tx, ticket)
+
+
+def _infer_line(hall: Hall, number: str, reported: list[store.Ticket]) -> str:
+    """Machines put marks before the line's letter, such as Y for a booking in `YA001`."""
+    letter = number.rstrip("0123456789")[-1:]
+    if letter not in hall.lines and reported:
+        return reported[0].line
+    return letter
+
+
+def get_arrivals(tx: Transaction, hall: str) -> list[TicketView]:
+    """Return the checked-in bookings that the machine has not reported, such as those that a clerk has checked in."""
+    queue = snapshot.load(tx, tickets.require_issuer(tx, hall))
+    waiting = store.of_day(tx.session, hall, day_of(tx.now), "waiting")
+    waiting.sort(key=lambda ticket: (ticket.arrived_at or tx.now, ticket.id))
+    return [tickets.view(tx, ticket, lambda *_: queue) for ticket in waiting if ticket.code and ticket.revision == 0]
 
 
 def get_booked_times(tx: Transaction, hall: str, day: str) -> list[BookedTime]:

@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-import math
-from datetime import timedelta
+from collections.abc import Callable
 from typing import Any, Final
 
 from chassis.domain.places import Hall
-from chassis.domain.working_days import day_of
+from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import line_schedule, store
-from services.cases.hall_queue.call_order import in_calling_order
+from services.cases.hall_queue import line_schedule, snapshot, store
+from services.cases.hall_queue.forecast import Wait
+from services.cases.hall_queue.snapshot import RETURN_WITHIN, Snapshot
 from services.cases.hall_queue.store import Day, Ticket
 
 MAX_NUMBER: Final = 999
 MAX_KEY_LENGTH: Final = 255
-RETURN_WITHIN: Final = timedelta(minutes=30)
 
 
 def require_clerk(tx: Transaction) -> Hall:
@@ -34,6 +33,8 @@ def require_issuer(tx: Transaction, hall: str) -> Hall:
     if actor.hall != hall:
         raise NotPermitted("queue")
     is_device = actor.subject == actor.client and "tickets" in (actor.scopes or ())
+    if is_device and actor.channel == "kiosk" and not store.use_kiosk(tx.session, hall, actor.subject, tx.now):
+        raise NotPermitted("queue")
     return line_schedule.require_hall(tx, hall) if is_device else require_clerk(tx)
 
 
@@ -44,15 +45,19 @@ def lock_today(tx: Transaction, hall: Hall) -> Day:
     return store.lock_day(tx.session, hall.code, day_of(tx.now))
 
 
-def take_ticket(tx: Transaction, hall: str, line: str, key: str | None = None, priority: bool = False) -> TicketView:
+def take_ticket(
+    tx: Transaction, hall: str, line: str, key: str | None = None, priority: bool = False, despite_full: bool = False
+) -> TicketView:
     """Issue a walk-in's number. The same `key` gets the same ticket all day."""
     known = require_issuer(tx, hall)
-    if priority:
+    if priority or despite_full:
         require_clerk(tx)
-    return view(tx, draw(tx, known, line, key, priority))
+    return view(tx, draw(tx, known, line, key, priority, despite_full))
 
 
-def draw(tx: Transaction, hall: Hall, letter: str, key: str | None = None, priority: bool = False) -> Ticket:
+def draw(
+    tx: Transaction, hall: Hall, letter: str, key: str | None = None, priority: bool = False, despite_full: bool = False
+) -> Ticket:
     line = line_schedule.require_line(hall, letter)
     if key and (len(key) > MAX_KEY_LENGTH or not key.isprintable()):
         raise InvalidInput([Fault(pointer="/key", rule="maxLength", value=MAX_KEY_LENGTH)])
@@ -60,10 +65,14 @@ def draw(tx: Transaction, hall: Hall, letter: str, key: str | None = None, prior
     if key and (before := _find(tx, day, "machine_key", key)):
         return before
     # a clerk may still admit somebody after hours
-    if day.closed or not (
-        tx.actor.has_role("clerk") or line_schedule.is_open(line, tx.now, tx.calendars.of(hall.region))
+    if (
+        day.closed
+        or hall.is_closed_on(day.day)
+        or not (tx.actor.has_role("clerk") or line_schedule.is_open(line, tx.now, tx.calendars.of(hall.region)))
     ):
         raise ActionNotAllowed("take_ticket", "closed")
+    if not despite_full and snapshot.load(tx, hall).forecast.lines[letter].outlook == "full":
+        raise ActionNotAllowed("take_ticket", "day-full")
     ticket = Ticket(
         hall=hall.code,
         line=letter,
@@ -110,6 +119,25 @@ def return_ticket(tx: Transaction, number: str) -> None:
         raise ActionNotAllowed("return_ticket", "over")
 
 
+def require_ticket(tx: Transaction, ticket: str) -> Ticket:
+    found = store.get(tx.session, ticket)
+    if found is None or found.number is None:
+        raise NotFound("ticket", "")
+    return found
+
+
+def give_up_ticket(tx: Transaction, ticket: str) -> None:
+    """Leave the line. A walk-in has no account, so knowing the ticket's random id is the proof of holding it."""
+    found = require_ticket(tx, ticket)
+    if line_schedule.require_hall(tx, found.hall).machine_calls:
+        raise ActionNotAllowed("give_up_ticket", "machine")
+    store.lock_day(tx.session, found.hall, found.day)
+    current = require_ticket(tx, ticket)
+    if current.state != "waiting":
+        raise ActionNotAllowed("give_up_ticket", current.state)
+    store.change(tx.session, current, state="cancelled", ended_at=tx.now)
+
+
 def _lock_number(tx: Transaction, number: str) -> Ticket:
     day, plain = lock_today(tx, require_clerk(tx)), typed.compact(number).upper()
     ticket = _find(tx, day, "number", plain[:1] + plain[1:].zfill(3)) if plain.isalnum() else None
@@ -124,19 +152,11 @@ def _find(tx: Transaction, day: Day, column: str, value: str) -> Ticket | None:
     return found[0] if found else None
 
 
-def view(tx: Transaction, ticket: Ticket) -> TicketView:
-    ahead = minutes = 0
+def view(tx: Transaction, ticket: Ticket, load: Callable[[Transaction, Hall], Snapshot] = snapshot.load) -> TicketView:
+    wait = Wait()
     hall = tx.places.halls.get(ticket.hall)
-    if ticket.state == "waiting" and hall and ticket.line in hall.lines:
-        waiting = store.waiting_beside(tx.session, ticket)
-        order = in_calling_order(waiting, tx.now, store.calls_of(tx.session, hall.code, ticket.day).get(ticket.line, 0))
-        ahead = next((place for place, each in enumerate(order) if each.id == ticket.id), 0)
-        staffed = store.count_staffed(tx.session, hall.code, ticket.day, ticket.line)
-        minutes = math.ceil(
-            ahead
-            * hall.lines[ticket.line]["minutes"]
-            / line_schedule.counters_of(hall, hall.lines[ticket.line], staffed)
-        )
+    if ticket.state == "waiting" and hall:
+        wait = load(tx, hall).forecast.tickets.get(ticket.id, wait)
     return TicketView(
         id=ticket.id,
         hall=ticket.hall,
@@ -144,6 +164,9 @@ def view(tx: Transaction, ticket: Ticket) -> TicketView:
         number=ticket.number,
         state=ticket.state,
         counter=ticket.counter,
-        ahead=ahead,
-        minutes=minutes,
+        counter_label=ticket.counter_label,
+        starts_at=ticket.starts_at.astimezone(LOCAL).isoformat() if ticket.starts_at else None,
+        ahead=wait.ahead,
+        minutes=wait.minutes,
+        outlook=wait.outlook,
     )

@@ -102,6 +102,18 @@ def test_a_clerk_books_for_a_caller_who_moves_it_and_is_offered_other_times_when
         assert "Choose another time" in text_of(home.get("/bookings"))
 
 
+def test_a_scan_is_sent_from_each_screen_of_the_kiosk_without_a_touch(browser, base):  # noqa: F811
+    with browsing(base, "clerk", "/hall/") as clerk, visiting(browser, base, "en") as kiosk:
+        pairing = re.findall('oh-pairing-code">([^<]+)', clerk.get("/hall/pairing").text)[0]
+        kiosk.request.post("/kiosk/pairing", form={"code": pairing}, headers={"Origin": base})
+        for screen in ("/kiosk/", "/kiosk/ticket", "/kiosk/ticket?step=check-in"):
+            kiosk.goto(screen)
+            with kiosk.expect_request(lambda request: request.method == "POST") as sent:
+                kiosk.keyboard.type("0123456789\n")
+            assert "code=0123456789" in sent.value.post_data
+            expect(kiosk.locator("main")).to_contain_text("no such booking")
+
+
 def test_the_demo_plays_it_and_the_case_can_be_booked_for(base, people):  # noqa: F811
     case = hall_story.play(base).case
     assert history(people, case, "citizen")[0] == ("case.submitted", "hall", "clerk")

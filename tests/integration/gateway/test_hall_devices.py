@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import opening_hours
 from chassis.util import clock
@@ -54,9 +55,9 @@ class Hall:
     def take(self, key: str, line: str = "A") -> Any:
         return self.machine.send("POST", f"{HALL}/tickets", {"Idempotency-Key": key}, json={"line": line})
 
-    def report(self, state: str, revision: int, counter: int | None = None, key: str = "k") -> Any:
+    def report(self, state: str, revision: int, counter: int | None = None, key: str = "k", **more: str) -> Any:
         report = {"number": "A017", "state": state, "revision": revision, "counter": counter}
-        return self.machine.send("PUT", f"{HALL}/tickets/{key}", json=report)
+        return self.machine.send("PUT", f"{HALL}/tickets/{key}", json=report | more)
 
     def add(self, **values: Any) -> None:
         with self.database.transaction() as session:
@@ -66,7 +67,7 @@ class Hall:
 @pytest.fixture
 def hall(cases_database: Database, monkeypatch: pytest.MonkeyPatch) -> Hall:
     with cases_database.transaction() as session:
-        session.execute(text("DELETE FROM tickets; DELETE FROM hall_days"))
+        session.execute(text("DELETE FROM tickets; DELETE FROM hall_days; DELETE FROM counters; DELETE FROM kiosks"))
     set_city(halls=[{"code": CODE, "region": "511602", "name": named("Centre"), "lines": [{"letter": "A"}]}])
     made = Hall(cases_database)
     monkeypatch.setattr(clock, "now", lambda: made.now)
@@ -117,12 +118,16 @@ def test_the_halls_page_shows_a_day_that_a_clerk_has_closed(hall: Hall) -> None:
         session.execute(store.hall_days.update().values(closed=True))
     # another gateway, because the first has cached the waits
     assert f"Centre {closed}" in words(hall.staff(None).get(HALL))
-
-
-def test_a_kiosks_ticket_can_be_printed_with_its_day(hall: Hall) -> None:
     hall.browser.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+    for screen in (f"{HALL}/board", "/kiosk/ticket"):
+        assert "The hall is closed today" in words(hall.browser.get(screen))
+
+
+@pytest.mark.parametrize("paper", ["a4", "slip", "none"])
+def test_a_kiosk_prints_the_ticket_with_its_day(hall: Hall, paper: str) -> None:
+    hall.browser.post("/kiosk/pairing", data={"code": hall.pairing_code(), "paper": paper})
     page = hall.browser.post("/kiosk/ticket", data={"line": "A", "key": "1"}).text
-    assert "data-print" in page
+    assert ("kiosk-print" in page, "oh-number--roll" in page) == (paper != "none", paper == "slip")
     assert re.search("oh-number--paper.*A001.*Centre.*Nov.*2026.*<svg", page, re.DOTALL)
 
 
@@ -130,6 +135,10 @@ def test_a_retry_gets_the_same_number_and_a_phone_follows_it(hall: Hall) -> None
     first, second, again = (hall.take(key).json() for key in "121")
     assert (first, second["number"]) == (again, "A002")
     assert hall.take("1", "B").is_client_error
+    assert (second["minutes"], second["outlook"]) == (15, "unstaffed")
+    clerk = hall.staff("hall", roles=["clerk"], hall=CODE)
+    clerk.post("/hall/queue", data={"action": "counter", "counter": "1", "lines": "A"})
+    assert "Counter 1 · A Open" in words(clerk.get("/hall/figures"))
     assert "A002 1 ahead of you, about 15 min" in words(hall.browser.get(f"/tickets/{second['id']}"))
     assert hall.browser.get("/tickets/A002").status_code == 404
     assert hall.machine.get(f"{HALL}/lines")["items"][0]["waiting"] == 2
@@ -143,14 +152,54 @@ def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pyte
     assert hall.report("called", 2).status_code == 422
     for report in (("called", 2, 3), ("waiting", 1), ("called", 2, 3)):
         assert hall.report(*report).json()["state"] == "called"
-    assert hall.machine.get(f"{HALL}/board")["calls"] == [{"number": "A017", "counter": 3, "calls": 1}]
+    assert hall.machine.get(f"{HALL}/board")["calls"] == [
+        {"number": "A017", "counter": 3, "counter_label": None, "calls": 1}
+    ]
     assert "A017 Counter 3" in words(hall.browser.get(f"{HALL}/board"))
 
     hall.add(state="booked", starts_at=TUESDAY, code="1234567890", account="alice", item="elderly-card")
     assert [each["count"] for each in hall.machine.get(f"{HALL}/bookings?day=2026/11/3")["items"]] == [1]
     assert hall.machine.send("GET", f"{HALL}/bookings?day=soon").status_code == 422
     booking = hall.machine.post(f"{HALL}/arrivals", code="1234567890")["id"]
+    (arrived,) = hall.machine.get(f"{HALL}/arrivals")["items"]
+    assert (arrived["id"], datetime.fromisoformat(arrived["starts_at"])) == (booking, TUESDAY)
     assert hall.report("called", 1, 4, key=booking).json()["id"] == booking
+    assert hall.machine.get(f"{HALL}/arrivals")["items"] == []
+
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    assert hall.report("called", 9, counter_label="A3").status_code == 409
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: True)
+    for number in ("A1001", "YA001"):
+        ticket = hall.report("called", 1, key=number, number=number, counter_label="A3").json()
+        assert (ticket["line"], ticket["counter"]) == ("A", 3)
+        assert f"{number} Counter A3" in words(hall.staff(None).get(f"{HALL}/board"))
+    assert hall.report("waiting", 1, key="n", number="2001").status_code == 404
+    assert hall.report("waiting", 1, key="n", number="2001", line="B").json()["line"] == "B"
+
+
+def test_one_kiosk_is_unpaired_and_the_other_goes_on(hall: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
+    kiosks = [hall.staff(None), hall.staff(None)]
+    for kiosk in kiosks:
+        hall.now += MINUTE
+        kiosk.post("/kiosk/pairing", data={"code": hall.pairing_code()})
+        assert "Take a number, or check in?" in kiosk.get("/kiosk/ticket").text
+    clerk = hall.staff("hall", roles=["clerk"], hall=CODE)
+    newest = {"remove": re.findall('value="(kiosk-[^"]+)', clerk.get("/hall/pairing").text)[0]}
+    assert hall.staff("hall", roles=["clerk"], hall="other").post("/hall/pairing", data=newest).is_client_error
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    assert clerk.post("/hall/pairing", data=newest).status_code == 409
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: True)
+    clerk.post("/hall/pairing", data=newest)
+    assert [kiosk.post("/kiosk/ticket", data={"line": "A", "key": "1"}).status_code for kiosk in kiosks] == [200, 403]
+
+
+def test_a_ticket_is_given_up_on_its_page(hall: Hall) -> None:
+    url = f"/tickets/{hall.take('1').json()['id']}"
+    assert f"{url}/give-up" in hall.browser.get(url).text
+    assert "Give up number A001?" in hall.browser.get(f"{url}/give-up").text
+    assert hall.browser.post("/tickets/A001/give-up").status_code == 404
+    for _ in range(2):
+        assert "This number is cancelled" in hall.browser.post(f"{url}/give-up", follow_redirects=True).text
 
 
 @pytest.mark.parametrize("claims", [{"hall": "other"}, {"scope": "cases"}, {"sub": "alice"}])
@@ -158,6 +207,7 @@ def test_only_the_halls_own_machine_is_let_in(hall: Hall, claims: dict[str, str]
     other = hall.machine = hall.caller(**claims)
     responses = [hall.take("1"), hall.report("waiting", 1), other.send("GET", f"{HALL}/bookings?day=2026-11-03")]
     responses.append(other.send("POST", f"{HALL}/arrivals", json={"code": "1"}))
+    responses.append(other.send("GET", f"{HALL}/arrivals"))
     assert {each.status_code for each in responses} == {403}
 
 

@@ -74,6 +74,7 @@ KEY_PREFIXES = (
     *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",
     "queue.fault-",
+    "queue.state-",
     "lines.field-",
     "company-role.", "company-rights.", "company-done.", "company-fault.", "company-stage.", "company-stage-query.",
     "counter-next.", "counter-button.", "counter-done.",

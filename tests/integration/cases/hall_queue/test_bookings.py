@@ -167,7 +167,7 @@ def test_a_booking_keeps_the_draft_and_shows_it_to_its_holder_only(city):
         city.do(wang, bookings.close_day, DAY)
 
 
-@pytest.mark.parametrize(("minutes", "keeps_time"), [(-31, False), (-30, True), (15, True), (16, False)])
+@pytest.mark.parametrize(("minutes", "keeps_time"), [(-90, True), (15, True), (16, False)])
 def test_check_in_gives_one_number_and_the_call_is_sent(city, minutes, keeps_time):
     wang, now = person(), VISIT + timedelta(minutes=minutes)
     booking = city.do(CLERK, bookings.book_for_caller, ITEM, NINE, wang.subject)

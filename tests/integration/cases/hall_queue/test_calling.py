@@ -17,8 +17,19 @@ from services.cases import account_erasure, account_merge, personal_data_export
 from services.cases.city import directory
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.filing.drafts.commands import begin_draft
-from services.cases.hall_queue import counter_actions, line_schedule, retention, store, tickets
-from tests.support.cases.transactions import opened
+from services.cases.hall_queue import (
+    board,
+    booking_check_in,
+    counter_actions,
+    counter_states,
+    line_schedule,
+    retention,
+    statistics,
+    store,
+    tickets,
+)
+from tests.support.cases.transactions import opened, transaction
+from tests.support.checks.sql_counter import counting
 from tests.support.gateway.city import set_city
 from tests.support.gateway.counter import ANOTHER, serving
 from tests.support.gateway.fakes import BASE, make_token
@@ -34,9 +45,9 @@ HOLDER = Actor("holder", "web", acr=3)
 
 @pytest.fixture
 def do(cases_database):
-    def call(function, *args, actor=CLERK, now=MONDAY):
-        with opened(cases_database, actor=actor, now=now, places=PLACES, calendars=published(None)) as tx:
-            return function(tx, *args)
+    def call(function, *args, actor=CLERK, now=MONDAY, places=PLACES, **more):
+        with opened(cases_database, actor=actor, now=now, places=places, calendars=published(None)) as tx:
+            return function(tx, *args, **more)
 
     call(lambda tx: tx.session.execute(text("TRUNCATE tickets, counters, hall_days, schedule")))
     call(counter_actions.choose_counter, 1, ["A"])
@@ -74,7 +85,7 @@ def test_five_clerks_who_press_twice_call_each_of_200_tickets_once(do):
     for number, clerk in enumerate(clerks, 1):
         do(counter_actions.choose_counter, number, ["A"], actor=clerk)
     with ThreadPoolExecutor(5) as pool:
-        list(pool.map(lambda _: do(tickets.draw, PLACES.halls[HALL], "A"), range(200)))
+        list(pool.map(lambda _: do(tickets.draw, PLACES.halls[HALL], "A", None, False, True), range(200)))
         called = [number for each in pool.map(lambda clerk: call_all(do, clerk), clerks) for number in each]
     assert sorted(called) == [f"A{number:03}" for number in range(1, 201)]
     assert {(each.state, each.calls) for each in do(lambda tx: store.find(tx.session))} == {("served", 1)}
@@ -103,7 +114,8 @@ def test_slots_follow_make_up_days_the_lunch_break_and_midnight():
 
 def test_numbers_are_issued_in_opening_hours_and_restart_at_midnight_in_china(do):
     late = MONDAY.replace(hour=23, minute=59)
-    assert [take(do), take(do, now=late), take(do, now=late + timedelta(minutes=1))] == ["A001", "A002", "A001"]
+    assert [take(do)] == call_all(do) == ["A001"]
+    assert [take(do, now=late), take(do, now=late + timedelta(minutes=1))] == ["A002", "A001"]
     assert take(do, "B", now=datetime(2026, 2, 28, 12, 30, tzinfo=LOCAL)) == "B001"
     with pytest.raises(ActionNotAllowed, match="closed"):
         take(do, "B", now=late)
@@ -160,6 +172,123 @@ def test_merged_accounts_keep_the_earlier_booking_and_a_closed_one_keeps_none(do
     assert {(each.state, each.account) for each in do(lambda tx: store.find(tx.session))} == {("cancelled", None)}
 
 
+def later(minutes):
+    return MONDAY + timedelta(minutes=minutes)
+
+
+def test_the_wait_counts_the_other_lines_of_a_counter_and_follows_each_change(do):
+    do(counter_actions.choose_counter, 1, ["A", "C"])
+    first, _, _, own = (do(tickets.take_ticket, HALL, line)["id"] for line in "AAAC")
+
+    def wait():
+        status = do(board.get_ticket_status, own)
+        return status["ahead"], status["minutes"], status["outlook"]
+
+    assert wait() == (3, 45, "open")
+    do(tickets.give_up_ticket, first, actor=HOLDER)
+    assert wait() == (2, 30, "open")
+    do(counter_actions.set_counter_state, "paused")
+    assert wait()[2] == "unstaffed"
+    assert call_all(do) == ["A002", "A003", "C001"]
+    with pytest.raises(ActionNotAllowed):
+        do(tickets.give_up_ticket, own)
+
+
+def test_the_wait_learns_from_finished_visits(do):
+    *_, last = (do(tickets.take_ticket, HALL, "A")["id"] for _ in range(3))
+    do(counter_actions.call_next, do(counter_actions.call_next, None)["id"], now=later(48))
+    assert do(board.get_ticket_status, last, now=later(48))["minutes"] == 18
+
+
+def test_who_comes_early_keeps_the_time(do):
+    for _ in range(9):
+        take(do)
+    book(do, starts_at=later(60), code="1")
+    ticket = do(booking_check_in.check_in, HALL, "1")
+    assert (ticket["ahead"], ticket["minutes"], ticket["starts_at"]) == (4, 60, later(60).isoformat())
+    assert do(counter_actions.call_next, None, now=later(60))["id"] == ticket["id"]
+
+
+def test_a_full_day_gives_a_number_only_if_a_clerk_insists(do):
+    late = MONDAY.replace(hour=23, minute=40)
+    assert [take(do, now=late), take(do, now=late)] == ["A001", "A002"]
+    assert do(board.get_board, HALL, now=late)["lines"][0]["outlook"] == "full"
+    with pytest.raises(ActionNotAllowed, match="day-full"):
+        take(do, now=late)
+    with pytest.raises(NotPermitted):
+        take(do, now=late, despite_full=True)
+    desk = Desk(lambda *args, **more: do(*args, now=late, **more))
+    assert 'name="despite"' in desk.press("issue", line="A").text
+    assert "下班前可能叫不到您" in desk.press("issue", line="A", despite="full").text
+
+
+def test_an_idle_counter_is_paused_and_its_ticket_returns(do, cases_database):
+    def states_after(minutes):
+        def check(session, due):
+            counter_states.pause_idle(transaction(session, now=later(minutes), places=PLACES), due)
+
+        run_due(cases_database, "cases", counter_states.IDLE_CHECK, check, later(minutes))
+        return [counter["state"] for counter in do(statistics.get_hall_figures, HALL, 1)["counters"]]
+
+    take(do)
+    do(counter_actions.choose_counter, 2, ["A"], actor=replace(CLERK, subject="clerk-2"))
+    do(counter_actions.call_again, do(counter_actions.call_next, None)["id"], now=later(5))
+    assert states_after(29) == ["open", "open"]
+    assert states_after(49) == ["open", "paused"]
+    assert states_after(50) == ["paused", "paused"]
+    assert do(board.get_board, HALL)["calls"] == []
+    assert call_all(do) == ["A001"]
+
+
+def test_signing_out_closes_the_counter_for_a_colleague(do):
+    desk = Desk(do)
+    desk.rpc.answers["identity.end_web_session"] = None
+    take(do)
+    take(do)
+    desk.press("next")
+    desk.client.post("/hall/logout", headers={"Origin": BASE})
+    assert (do(counter_actions.get_queue)["state"], do(board.get_board, HALL)["calls"]) == ("closed", [])
+    colleague = replace(CLERK, subject="clerk-2")
+    do(counter_actions.choose_counter, 1, ["A"], actor=colleague)
+    assert call_all(do, colleague) == ["A001", "A002"]
+
+
+def test_the_board_has_a_repeated_call_first_and_the_next_and_missed_numbers(do):
+    for _ in range(4):
+        take(do)
+    own = do(counter_actions.call_next, do(counter_actions.call_next, None)["id"], True)
+    book(do, state="called", number="B001", counter=2, called_at=later(1))
+    do(counter_actions.call_again, own["id"], now=later(2))
+    shown = do(board.get_board, HALL, now=later(2))
+    assert [call["number"] for call in shown["calls"]] == ["A002", "B001"]
+    assert (shown["upcoming"], shown["missed"]) == (["A003", "A004"], ["A001"])
+
+
+def test_calling_and_polling_take_few_statements(do, cases_database):
+    def count(*call):
+        with counting(cases_database) as statements:
+            do(*call)
+        return len(statements)
+
+    *_, last = (do(tickets.take_ticket, HALL, "A")["id"] for _ in range(6))
+    assert count(counter_actions.call_next, do(counter_actions.call_next, None)["id"]) == 8
+    assert count(counter_actions.get_queue) == 6
+    assert [count(board.get_board, HALL), count(board.get_board, HALL)] == [2, 1]
+    assert count(board.get_ticket_status, last) == 2
+
+
+def test_where_a_machine_calls_a_clerk_checks_in_and_the_card_opens_the_draft(do):
+    places = replace(PLACES, halls={HALL: replace(PLACES.halls[HALL], machine_calls=True)})
+    desk = Desk(lambda *args, **more: do(*args, places=places, **more))
+    set_city(halls=[hall | {"machine_calls": True} for hall in DEMO["halls"]])
+    draft = str(uuid.uuid4())
+    do(begin_draft, draft, "residence-permit", None, actor=HOLDER)
+    book(do, code="1", draft=draft, item="residence-permit")
+    assert do(booking_check_in.check_in, HALL, "1", places=places)["state"] == "waiting"
+    assert desk.read_card("stranger") == "/hall/visit/"
+    assert desk.read_card("holder") == f"/hall/visit/drafts/{draft}/form"
+
+
 class Desk:
     """A clerk's browser. The gateway calls the real queue, and a fake `identity`."""
 
@@ -174,10 +303,11 @@ class Desk:
             counter_actions.call_again,
             counter_actions.finish_ticket,
             counter_actions.begin_serving,
+            counter_actions.set_counter_state,
             tickets.take_ticket,
         ):
-            self.rpc.answers[f"cases.{each.__name__}"] = lambda *args, each=each: do(
-                each, *args, actor=self.rpc.calls[-1][2]
+            self.rpc.answers[f"cases.{each.__name__}"] = lambda *args, each=each, **more: do(
+                each, *args, actor=self.rpc.calls[-1][2], **more
             )
 
     @staticmethod
