@@ -131,6 +131,7 @@ TABLES: Final[Tables] = {
     "findings": _of_case(_DERIVED),
     "opinions": _of_case(_INTERNAL, mentions="asked_by officer ended_by"),
     "progress_access": _of_case(Withheld("the state of a secret")),
+    "case_file_changes": _of_case(_DERIVED),
     "reopenings": _of_case(_DERIVED),
     "second_officer_requests": _of_case(_INTERNAL, mentions="asked_by ended_by"),
     # Only staff's steps have a form. What applicants add to their own steps is in `attachments`.

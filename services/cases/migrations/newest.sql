@@ -99,6 +99,18 @@ CREATE FUNCTION recheck_evidence() RETURNS trigger
             RETURN NULL;
         END $$;
 
+CREATE FUNCTION record_case_file_change() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+            IF TG_TABLE_NAME = 'result_seals' THEN
+                INSERT INTO case_file_changes SELECT number, now() FROM results WHERE id = NEW.result;
+            ELSE
+                INSERT INTO case_file_changes SELECT number, now() FROM cases
+                WHERE number = NEW.number AND status IN ('not_accepted', 'withdrawn', 'lapsed', 'closed');
+            END IF;
+            RETURN NULL;
+        END $$;
+
 CREATE FUNCTION refuse_change() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN RAISE EXCEPTION 'the case history is append-only'; END $$;
@@ -230,6 +242,11 @@ CREATE TABLE case_figures_counted (
     id boolean DEFAULT true NOT NULL,
     "position" bigint NOT NULL,
     CONSTRAINT case_figures_counted_id_check CHECK (id)
+);
+
+CREATE TABLE case_file_changes (
+    number text NOT NULL,
+    at timestamp with time zone NOT NULL
 );
 
 CREATE TABLE case_filers (
@@ -1410,7 +1427,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0122');
+INSERT INTO alembic_version VALUES ('0123');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1849,6 +1866,8 @@ CREATE INDEX attachments_unwanted ON attachments USING btree (expires_at) WHERE 
 
 CREATE UNIQUE INDEX blank_forms_attached ON blank_forms USING btree (item, document, kind) WHERE (discard_at IS NULL);
 
+CREATE INDEX case_file_changes_by_time ON case_file_changes USING btree (at);
+
 CREATE INDEX case_history_acts ON case_history USING btree (actor_subject, at) WHERE (event = ANY (ARRAY['case.accepted'::text, 'case.provisionally-accepted'::text, 'case.not-accepted'::text, 'case.correction-requested'::text, 'case.photo-requested'::text, 'case.suspended'::text, 'case.resumed'::text, 'case.step-finished'::text, 'case.approved'::text, 'case.refused'::text, 'case.delegated'::text, 'case.handed-back'::text, 'case.transferred'::text, 'case.passed-on'::text, 'case.papers-received'::text, 'case.papers-returned'::text, 'case.delivered'::text, 'case.reopened'::text, 'case.result-revoked'::text, 'case.declaration-checked'::text, 'case.closed'::text]));
 
 CREATE INDEX case_notes_of_case ON case_notes USING btree (number, id);
@@ -1868,6 +1887,8 @@ CREATE INDEX cases_automatic ON cases USING btree (department, number) WHERE is_
 CREATE INDEX cases_awaiting_applicant ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL));
 
 CREATE INDEX cases_by_stated_code ON cases USING btree (stated_code, number) WHERE (stated_code IS NOT NULL);
+
+CREATE INDEX cases_ended_by_update ON cases USING btree (updated_at) WHERE (status = ANY (ARRAY['not_accepted'::text, 'withdrawn'::text, 'lapsed'::text, 'closed'::text]));
 
 CREATE INDEX cases_ending ON cases USING btree ("right"(number, 4));
 
@@ -2028,6 +2049,12 @@ CREATE INDEX webhook_deliveries_requested ON webhook_deliveries USING btree (id)
 CREATE UNIQUE INDEX webhook_deliveries_turn ON webhook_deliveries USING btree (subscription, subject) WHERE (next_attempt_at IS NOT NULL);
 
 CREATE INDEX withdrawn_seals_of_result ON withdrawn_seals USING btree (result);
+
+CREATE TRIGGER case_file_changed AFTER INSERT ON case_notes FOR EACH ROW WHEN (true) EXECUTE FUNCTION record_case_file_change();
+
+CREATE TRIGGER case_file_changed AFTER UPDATE OF sha256 ON result_seals FOR EACH ROW WHEN (((old.sha256 IS NULL) AND (new.sha256 IS NOT NULL))) EXECUTE FUNCTION record_case_file_change();
+
+CREATE TRIGGER case_file_changed AFTER UPDATE OF status, valid_until ON results FOR EACH ROW WHEN (((old.status <> new.status) OR (old.valid_until IS DISTINCT FROM new.valid_until))) EXECUTE FUNCTION record_case_file_change();
 
 CREATE TRIGGER case_history_is_append_only BEFORE DELETE OR UPDATE ON case_history FOR EACH ROW EXECUTE FUNCTION refuse_change();
 
