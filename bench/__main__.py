@@ -23,6 +23,7 @@ from psycopg2.extras import wait_select
 
 from bench import (
     action_costs,
+    automatic_filing,
     capacity,
     catalogue_search,
     citizen_pages,
@@ -133,6 +134,7 @@ def report_platform(table: Table, state: Path) -> None:
         table.fill("commit to ten subscribers", 600, lambda: subscriber_results(platform))
         table.fill("commit to department, another far behind", 1200, lambda: backlog_results(platform))
         table.fill("webhooks", 900, lambda: webhook_results(platform, ca))
+        table.fill("automatic", 300, lambda: automatic_filing.measure(platform.environment["ONEHALL_BASE_URL"]))
 
 
 def report_figures(table: Table, state: Path) -> None:

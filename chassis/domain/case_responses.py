@@ -110,6 +110,7 @@ class CaseRow(CaseView):
     lacking: NotRequired[int]
     working_days_left: NotRequired[int | None]
     needs_call: NotRequired[bool]
+    referral_reasons: NotRequired[list[str]]
 
 
 class CaseList(TypedDict):

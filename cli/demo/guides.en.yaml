@@ -9,6 +9,7 @@
 社会团体变更登记: Change an association's registration
 社会团体注销登记: Deregister an association
 地名信息查询: Look up a place name
+志愿者登记备案: Register as a volunteer
 食品经营许可: Food business licence
 食品经营许可核发: Get a food business licence
 食品经营许可变更: Change a food business licence

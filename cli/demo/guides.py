@@ -21,6 +21,8 @@ LIST: Final = Path(__file__).with_suffix(".csv")
 _ENGLISH: Final = LIST.with_suffix(".en.yaml")
 _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
+_AUTOMATIC: Final = "志愿者登记备案"
+AUTOMATIC_CODE: Final = "volunteer"
 _FAMILY: Final = "食品经营许可证"
 _TEMPLATES: Final = {
     "limited-company": {"department": "market-regulation"},
@@ -38,12 +40,17 @@ def seed_guides(database: Database) -> None:
             return
         is_upgraded = feature_gates.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
+    volunteer = next(source for source in sources if source["name"] == _AUTOMATIC)
+    volunteer["code"] = AUTOMATIC_CODE
+    if is_upgraded:
+        # the demo's citizens are verified by a register only
+        volunteer["automatic"] = {"assurance": 2}
     _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
     if is_upgraded:
         _confirm_family(database)
         linking.confirm_all_sure(database, "demo")
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
-    _apply(database, publishing.plan_opening(database, codes, online=True))
+    _apply(database, publishing.plan_opening(database, [*codes, AUTOMATIC_CODE], online=True))
     if is_upgraded:
         copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
         _apply(database, replace(publishing.plan_files(database, copies), max_bulletins=0))

@@ -47,6 +47,7 @@ def template_data(
         "annex": _annex(printed, translate),
         "parts": _holder_part(printed, translate)
         + (_parts(printed, translate) if is_decision else [])
+        + _automatic_part(printed, translate)
         + _file_part(printed, translate),
         "issuer": translate("result.issued-by", department=department),
         "issued": date_line(printed, translate),
@@ -173,6 +174,13 @@ def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str
     # Version skew with 0.5: its services name no ways.
     ways = [way for way in ("counter", "post") if way in printed.get("delivery", ("counter",))]
     return [translate(f"result.on-paper-{'-'.join(ways)}", name=name)] if ways else []
+
+
+def _automatic_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+    if not printed.get("is_automatic"):
+        return []
+    lines = [translate("automatic.decided"), translate("automatic.grounds"), translate("automatic.contact")]
+    return [{"title": translate("automatic.title"), "lines": [" ".join(lines).replace("。 ", "。")]}]
 
 
 def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:

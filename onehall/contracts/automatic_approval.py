@@ -33,7 +33,9 @@ REASONS: Final = (
 )
 """A reason about a document is followed by a colon and the document's code. Only staff read reasons."""
 
-State = Literal["automatic", "automatic-stopped", "automatic-candidate"]
+State = Literal["on", "stopped", "candidate"]
+TAB: Final = "automatic"
+"""Selects the automatic services and the candidates in a department's list."""
 
 
 class Rehearsal(TypedDict):
@@ -44,3 +46,10 @@ class Rehearsal(TypedDict):
     passed: int
     overruled: int
     undecided: int
+
+
+class TrackRecord(TypedDict):
+    """Of a service's last cases that have `ended`, some were approved `unchanged`."""
+
+    ended: int
+    unchanged: int

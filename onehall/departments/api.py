@@ -375,6 +375,8 @@ class Item(TypedDict):
     """wholly online, checked online and finished in person, or at a counter only"""
     agents: NotRequired[bool | None]
     """false if nobody may apply for another person"""
+    automatic: NotRequired[dict[str, Any] | None]
+    """present if a case in which everything is proved is approved at its filing"""
     verified_identity: NotRequired[Literal["required", "optional"] | None]
     """the item's exception to the city's choice"""
     spared: NotRequired[dict[str, str] | None]
@@ -672,6 +674,8 @@ class Case(TypedDict):
     answer_by: str | None
     """the last day on which the applicant can answer"""
     delivered_by: str | None
+    is_automatic: NotRequired[bool | None]
+    """true if its approval was automatic, so that no person has decided it"""
     collection: NotRequired[str | None]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
     if there is no paper. Without it, the result is ready at the approval"""
@@ -1107,6 +1111,8 @@ class ResultDetails(TypedDict):
     renewable_from: str | None
     """the first day on which it can be renewed; null if it never can"""
     may_renew: bool
+    is_automatic: NotRequired[bool]
+    """whether it was approved automatically, by no person"""
     code: str
     """the verification code. Anybody who has it can verify the document. Empty if the code can no longer be read"""
     reason: NotRequired[str | None]

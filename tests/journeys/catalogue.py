@@ -42,6 +42,7 @@ class Service(Value):
     region = REGION
     needs_visit = False
     lacks_documents = False
+    is_automatic = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
     family: tuple[str, ...] = ()
@@ -204,6 +205,32 @@ class Lacking(Imported):
         return "a partner makes no statement for the applicant" if combination.channel.name == "partner" else None
 
 
+class Automatic(Service):
+    """An imported record filing whose only edit is automatic approval."""
+
+    name = "automatic"
+    asks_for_company = False
+    is_automatic = True
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        if edition == 1:
+            header = "实施编码,事项名称,实施主体,行政区划代码,法定办结时限,承诺办结时限,材料名称"
+            guide = f"{code},食品摊贩备案,市场监督管理局,{REGION},20个工作日,5个工作日,备案表"
+            file = city.folder / f"{code}.csv"
+            file.write_text(f"{header}\n{guide}\n", encoding="utf-8")
+            city.run("catalogue", "import", str(file))
+        source = yaml.safe_load(city.run("catalogue", "export", code))
+        automatic = {"assurance": 2, "unread": list(source["documents"])}
+        _publish_sources(city, source | {"automatic": automatic, "promised_days": 6 - edition})
+        if edition == 1:
+            city.run("catalogue", "open", code)
+
+    def why_not(self, combination: Combination) -> str | None:
+        if combination.is_approved_at_once and combination.course.name != "approve":
+            return "the case is approved before staff can do anything else"
+        return None
+
+
 class Template(Service):
     """A copy of the shipped template with which a company's registration is changed."""
 
@@ -242,4 +269,4 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Template(), Bundle())
+SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Automatic(), Template(), Bundle())

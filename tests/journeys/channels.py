@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from chassis.domain.working_days import day_of
-from tests.journeys.browser import Api, Browser, DeadEnd, Form, Page, Upload
+from tests.journeys.browser import Api, Browser, DeadEnd, Form, Page, Upload, translate
 from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.city import HALL
 from tests.journeys.model import Agent, Journey
@@ -117,6 +117,9 @@ class Pages(Channel):
             if page.status not in (200, 422):
                 break
             if filed := _FILED.search(page.path):
+                is_decided = translate("automatic.decided") in page.text and "/result" in page.html
+                journey = application.journey
+                journey.record("next-step.at-once", is_decided == journey.combination.is_approved_at_once, page)
                 return filed[1]
             page = self.turn_page(application, page)
         raise DeadEnd(f"the application is not filed: {page}")

@@ -115,8 +115,15 @@ class Approve(Course):
     name = "approve"
     tasks = ("fetch",)
 
+    def act(self, journey: Journey) -> None:
+        if journey.combination.is_approved_at_once:
+            journey.is_approved = True
+        else:
+            super().act(journey)
+
     def decide(self, journey: Journey) -> None:
-        super().decide(journey)
+        if not journey.is_approved:
+            super().decide(journey)
         staff = journey.city.staff_api
         is_unannounced = staff.read(f"/cases/{journey.number}").get("collection") == "unannounced"
         if is_unannounced and not journey.joint:

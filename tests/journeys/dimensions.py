@@ -47,6 +47,11 @@ class Combination(NamedTuple):
     def id(self) -> str:
         return "-".join(self.names)
 
+    @property
+    def is_approved_at_once(self) -> bool:
+        is_proved = self.applicant.name not in ("unverified", "family") and self.channel.name != "partner"
+        return self.service.is_automatic and is_proved
+
     def why_not(self) -> str | None:
         return next(filter(None, (value.why_not(self) for value in self)), None)
 

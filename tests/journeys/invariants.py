@@ -100,9 +100,10 @@ def staff_find_the_applicant(journey: Journey) -> None:
         search("identity.search-stated", company=journey.stated.company.code)
 
 
-@after("decide")
+@after("act", "decide")
 def results_name_the_applicant(journey: Journey) -> None:
-    if not journey.is_approved:
+    decided_in = "act" if journey.combination.is_approved_at_once else "decide"
+    if not journey.is_approved or journey.step != decided_in:
         return
     staff = journey.city.staff_api
     name = journey.applicant.name
@@ -137,6 +138,19 @@ def staff_read_why_a_document_is_absent(journey: Journey) -> None:
     if journey.combination.service.lacks_documents:
         page = journey.city.desk.open(f"/cases/{journey.number}")
         journey.record("documents.absent", ABSENCE in page.text, page)
+
+
+@after("file", is_eventual=True)
+def only_what_is_proved_is_approved_at_once(journey: Journey) -> None:
+    if not journey.combination.service.is_automatic:
+        return
+    is_proved = journey.combination.is_approved_at_once
+    page = journey.city.desk.open(f"/cases/{journey.number}")
+    expected = translate("automatic.for-staff" if is_proved else "automatic.referred")
+    journey.record("identity.automatic", expected in page.text, page)
+    if is_proved and journey.filer.person.can_sign_in:
+        events = [entry["event"] for entry in _inbox(journey, journey.filer) if entry["event"].startswith("case.")]
+        journey.record("reached.once", events == ["case.approved"], events)
 
 
 # 2. Access: the entitled can list and open the case and its parts, and nobody else can do either.

@@ -18,7 +18,10 @@ Day = Annotated[
     Query(description="a date of filing, `2026-11-24`, which is included"),
 ]
 
-_STATUS = "a status, `approved`, `refused`, or `open` or `ended` for all such cases; if repeated, any of them matches"
+_STATUS = (
+    "a status, `approved`, `refused`, `automatic` (approved automatically), or `open` or `ended` for all such cases;"
+    " if repeated, any of them matches"
+)
 _DUE = "the `due.state` of the case: `running`, `due_soon`, `overdue`, `escalated`, `stopped` or `none`"
 _Q = (
     "finds names of items, the beginning or the last digits of case numbers, whole numbers that other systems have for"

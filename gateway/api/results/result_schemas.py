@@ -66,6 +66,7 @@ class Certificate(_Result):
     named: str | None = Field(description="the person whom it is about")
     renewable_from: date | None = Field(description="the first day on which it can be renewed; null if it never can")
     may_renew: bool
+    is_automatic: bool = Field(default=False, description="whether it was approved automatically, by no person")
     code: str = Field(
         description="the verification code. Anybody who has it can verify the document. Empty if the code can no longer"
         " be read"

@@ -66,5 +66,10 @@ def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner |
     return ApprovalBanner(translate(f"good.{name}", result=translate.pick(item["result"]["name"])), _picture_of(themes))
 
 
+def is_approved_automatically(file: CaseFile) -> bool:
+    """Return whether the case was approved at its filing, and its result still counts."""
+    return bool(file["case"].get("is_automatic")) and (file["result"] or {}).get("status") == "valid"
+
+
 def _picture_of(themes: frozenset[str]) -> str:
     return next(drawn for _, needed, drawn in _OCCASIONS if needed <= themes)

@@ -197,7 +197,7 @@ def _finding(page: Page, key: str) -> str:
 def _word(page: Page, family: str | None, value: str) -> str:
     if family is None:
         return value
-    if value in ("open", "ended"):
+    if value in ("open", "ended", "automatic"):
         return page.word("cases-states", value)
     return page.word(family, value)
 

@@ -28,7 +28,9 @@ from gateway.pages.cases import (
     worklist,
 )
 from gateway.pages.cases.action_forms import Choice, Correction
+from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.documents import missing_certificate_photo
+from gateway.pages.documents.attachments import document_names
 from gateway.pages.documents.row_documents import rows_of_documents
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.repeating_groups import group_of, row_of
@@ -126,6 +128,9 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "answered": action_forms.answered_of(file, page.translate),
         "differing": action_forms.differing_of(file, page.translate),
         "doubts": filed_by.list_other_names(file, page.translate) + _warnings(common["form"]),
+        "referral": describe_reasons(
+            file.get("referral_reasons", ()), document_names(file["item"], page.translate), page.translate
+        ),
         "repeats": file.get("repeats", ()),
         "answers_in_words": partial(answers_in_words, file["item"], common["form"].content, page),
         "begins_with": begins_with,

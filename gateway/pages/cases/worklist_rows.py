@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from chassis.domain.case_responses import CaseRow
+from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.web.page import Page
 
 
@@ -72,6 +73,8 @@ def _state(page: Page, case: CaseRow) -> str:
         notes.append(t("work.lacking", papers=lacking))
     if ends_from := case.get("step_ends_from"):
         notes.append(t("step.ends-from", day=t.day(ends_from)))
+    if case["status"] == "submitted" and not notes:
+        notes = describe_reasons(case.get("referral_reasons", ()), {}, t)[:1]
     return " · ".join(notes) or t.office_word("status", case["status"])
 
 

@@ -147,7 +147,7 @@ async def file_form(page: ThisPage, draft: str) -> Response:
         return await _show_changed(page, draft, ticks, error)
     except (InvalidInput, NotFiledHere, ItemVersionOutdated) as error:
         return await _refused(page, draft, item, form, ticks, error)
-    if wish == ACCEPT:
+    if wish == ACCEPT and not case.get("is_automatic"):
         await _accept(page, clerk, case)
     return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
 

@@ -11,6 +11,7 @@ from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
+from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc_methods import cases
@@ -52,6 +53,8 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
 
 def _title_of(file: CaseFile) -> str:
     """Return the key of the title. A correction can be requested before the acceptance and after it."""
+    if is_approved_automatically(file):
+        return "automatic.approved"
     status = file["case"]["status"]
     events = [entry["event"] for entry in file["history"] if entry["event"] in _ACCEPTANCE_EVENTS]
     if status == "correction_requested" and not (events and events[-1] in _ACCEPTANCE_EVENTS[:2]):

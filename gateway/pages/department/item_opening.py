@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
+from onehall.contracts import automatic_approval
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import Status
 from onehall.contracts.responses.item_opening import Doubt, State
@@ -42,7 +43,7 @@ async def list_department_items(
     q: SearchText = "",
     tab: SearchText = "",
     number: PageNumber = 1,
-    done: Literal["open", "close", "discard", "answer"] | None = None,
+    done: Literal["open", "close", "discard", "answer", "stop", "resume"] | None = None,
     count: Count = 0,
     left: Count = 0,
 ) -> Response:
@@ -51,9 +52,14 @@ async def list_department_items(
 
 @router.post("")
 async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = "", number: PageNumber = 1) -> Response:
-    """The pressed button is named `open` or `close`. Its value is a code, or `*` for all that the search finds."""
+    """The pressed button is named `open` or `close`. Its value is a code, or `*` for all that the search finds.
+    `stop` and `resume` are about the automatic approval of one service."""
     posted = await page.form()
     _ = page.signed_in
+    for switch in ("stop", "resume"):
+        if switch in posted:
+            await page.call(cases.set_automatic_stopped, text_in(posted, switch)[:64], switch == "stop")
+            return RedirectResponse(_url(q=q, tab=tab, page=number, done=switch), 303)
     wish = "open" if "open" in posted else "close"
     if not (chosen := text_in(posted, wish)[:64]):
         raise HTTPException(400)
@@ -73,7 +79,7 @@ async def open_or_close(page: ThisPage, q: SearchText = "", tab: SearchText = ""
 
 
 async def _show(page: Page, q: str, tab: str, number: int, status: int = 200, **outcome: Any) -> Response:
-    selection: tuple[str, ...] = (tab,) if tab in get_args(Doubt) else TABS.get(tab, ())
+    selection: tuple[str, ...] = (tab,) if tab in (*get_args(Doubt), automatic_approval.TAB) else TABS.get(tab, ())
     found = await page.call(cases.list_department_items, q, selection, number)
     tabs = {name: sum(found["counts"].get(state, 0) for state in states) for name, states in TABS.items()}
     tab_of = {state: name for name, states in TABS.items() for state in states}

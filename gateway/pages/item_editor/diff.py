@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
+from onehall.contracts.actors import IN_PERSON
 from onehall.contracts.questions import Document, Form, Question
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.questions.conditions import Condition
@@ -33,7 +34,7 @@ _OF_CONDITION: Final = (
 """The keys that an outline leaves out, because they are derived or it words them otherwise."""
 _MINOR: Final = ("pattern", "minLength", "maxLength", "readOnly", "section", "x-document", "electronic", "next")
 """These keys are named when they change, but would bury the rest of a new entry."""
-_SUMMARY: Final = ("name", "kind", "fee", "promised_days", "statutory_days", "audience", "region")
+_SUMMARY: Final = ("name", "kind", "fee", "promised_days", "statutory_days", "audience", "region", "automatic")
 """What a reviewer sees first of a new service."""
 _SECTIONS: Final = {"form": "questions", "documents": "documents", "steps": "procedure", "result": "procedure"}
 """The section of a new service's review for a key of the outline. All others are in "service"."""
@@ -160,6 +161,9 @@ class _Words:
             "rules": _other_rules(item.get("form", {})),
         }
         outline |= _without(item, *_OF_ITEM)
+        if "automatic" in item:
+            # an empty mapping switches it on, too, and would show as no change
+            outline["automatic"] = {"assurance": IN_PERSON} | item["automatic"]
         outline["form"] = self._questions(form.questions, form)
         for section in item.get("layout", ()):
             for name in section["fields"]:

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from gateway import city
 from gateway.pages.item_editor import conditions, paste_parser, result_effect, result_validity, router_factory
+from gateway.pages.item_editor.automatic import automatic_card
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
     answers,
@@ -54,6 +55,7 @@ def cards(e: Editing) -> list[Card]:
         Card("limits", t("item-card.limits"), fields=limits),
         Card("cost", t("item-card.fee"), fields=fee),
         _steps(e),
+        automatic_card(e),
         result_effect.effect_card(e),
         Card("result", t("item-card.result"), ("result",), result, kept=kept),
         question_list(e, "granted", t("item-card.granted"), ("result", "asks")),

@@ -63,6 +63,8 @@ class ItemDraft(TypedDict):
     papers: NotRequired[dict[str, dict[str, str]]]
     certificates: NotRequired[list[str]]
     often_absent: NotRequired[list[OftenAbsent]]
+    unprovable: NotRequired[list[str]]
+    """The published uploads that an automatic approval can only leave unread."""
     result_types: NotRequired[list[str]]
     """The `papers` whose families it can join."""
     family_type: NotRequired[str]

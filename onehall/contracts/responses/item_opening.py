@@ -2,6 +2,7 @@
 
 from typing import Literal, NotRequired, TypedDict
 
+from onehall.contracts import automatic_approval
 from onehall.contracts.responses.item_editing import Status
 
 State = Literal["guide", "no-documents", "missing-limit", "no-source", "open", "long-form", "part", "withdrawn", "new"]
@@ -27,6 +28,8 @@ class DepartmentItem(TypedDict):
     doubts: NotRequired[list[Doubt]]
     draft: NotRequired[Status]
     draft_code: NotRequired[str]
+    automatic: NotRequired[automatic_approval.State]
+    track_record: NotRequired[automatic_approval.TrackRecord]
 
 
 class DepartmentItems(TypedDict):

@@ -2,6 +2,7 @@
 
 from typing import Any, Final, NotRequired, TypedDict
 
+from onehall.contracts.automatic_approval import Rehearsal
 from onehall.contracts.responses.item_editing import ItemDraft, Problem
 
 MAX_REASON: Final = 500
@@ -30,6 +31,7 @@ class Impact(TypedDict):
     begun_forms: int
     replayed: int
     outcomes: dict[str, int]
+    automatic: NotRequired[Rehearsal]
 
 
 class ChangedQuestion(TypedDict):

@@ -14,6 +14,7 @@ from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, store
+from services.cases.item_editing.automatic.queries import propose_unread
 from services.cases.item_editing.bundles.views import bundle_view
 from services.cases.item_editing.domain import Draft
 from services.cases.item_editing.often_absent import list_often_absent
@@ -40,6 +41,8 @@ def get_draft(tx: Transaction, code: str, check: bool = True, with_papers: bool 
             *links.types,
             *(kind for kind in issued if not (own and own.is_issuer and own.code == kind)),
         ]
+        if first := next((item for item in split_by_region(shown["source"]) if item in tx.catalogue), None):
+            shown["unprovable"] = propose_unread(tx.catalogue.get(first), tx.catalogue)
         if code in links.results:
             shown["family_type"] = links.results[code].type
     return shown

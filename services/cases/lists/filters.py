@@ -17,7 +17,7 @@ from services.cases.rules.workflow.states import OPEN, STATUSES
 FILED, LIMIT, TURN = "filed", "limit", "turn"
 SORTS: Final = (FILED, LIMIT)
 """The orders that everybody can ask for. Only worklists have the order `TURN` (`worklist_order`)."""
-STATES: Final = (*STATUSES, "approved", "refused", "open", "ended")
+STATES: Final = (*STATUSES, "approved", "refused", "open", "ended", "automatic")
 DUE: Final = ("none", "stopped", "running", "due_soon", "overdue", "escalated")
 ASSIGNED: Final = ("me", "nobody", "colleague")
 OPEN_STATES: Final = (*OPEN, "open")
@@ -32,7 +32,8 @@ _MAX_CODE_LENGTH: Final = 64
 class Filters:
     """The filters of a list. `None` and `()` match everything; a case must match one of several values.
 
-    `since` and `until` are dates of filing, both included. `status` is a status, a decision, `open` or `ended`.
+    `since` and `until` are dates of filing, both included. `status` is a status, a decision, `open`, `ended` or
+    `automatic`.
     `region` includes all places in it. `handler` is the department that handles the case now, and `assigned` says who
     works on it. `sort` is `filed` (the newest first) or `limit` (open cases, the most urgent first).
     """

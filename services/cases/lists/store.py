@@ -53,6 +53,7 @@ IN_APPLICANTS_STEP: Final = "in-applicants-step"
 _STATES: Final = {
     IN_APPLICANTS_STEP: AWAITS_APPLICANT,
     "open": _OPEN,
+    "automatic": "is_automatic",
     "ended": f"status IN ({_listed(ENDED)})",
     "approved": "status = 'closed' AND decision = 'approved'",
     "refused": "status = 'closed' AND decision = 'refused'",

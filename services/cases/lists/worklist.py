@@ -234,6 +234,8 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
         }
         if undelivered_request_hold.is_held(case) or call_tasks.find_open(case):
             row["needs_call"] = True
+        if case.referral_reasons:
+            row["referral_reasons"] = case.referral_reasons.split()
         return row
 
     listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)

@@ -33,7 +33,9 @@ def staff_client(
     replica: Replica, department: str, roles: tuple[str, ...] = ("officer", "editor"), subject: str = "sub-1"
 ) -> GatewayClient:
     session = web_session(roles=list(roles), department=department, sub=subject)
-    client = make_gateway_client(ReplicaRpc(replica, {"identity.get_web_session": session}))
+    client = make_gateway_client(
+        ReplicaRpc(replica, {"identity.get_web_session": session, "rating.get_work_counts": {}})
+    )
     client.cookies.set("onehall_web", "w-1")
     return client
 

@@ -70,6 +70,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
+    *("automatic.reason.", "automatic.state."),
     *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
     *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",

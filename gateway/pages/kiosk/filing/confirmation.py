@@ -7,6 +7,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.pages.cases import status_text
+from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.detail import documents_context
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
@@ -22,6 +23,7 @@ async def show_sent(page: ThisPage, number: str) -> Response:
         "kiosk/submitted.html",
         case=file["case"],
         item=file["item"],
+        is_approved=is_approved_automatically(file),
         stands=status_text.for_applicant(file, page.translate),
         lacking=[each for each in context["documents"] if each["is_missing"] or each["may_follow"]],
         **context,

@@ -208,7 +208,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "automatic-no-upload": (
         "{document} 不是申请人上传的材料，请从只存档的材料中去掉",
-        "{document} 不是申請人上傳的材料，請從只存檔的材料中去掉",
+        "{document} 不是申請人上載的材料，請從只存檔的材料中去掉",
         "{document} is no upload of this service; remove it from those that are kept unread",
     ),
     "automatic-unprovable": (

@@ -8,7 +8,11 @@ from typing import Final
 from chassis.db import change_log
 from chassis.db.database import Database
 from chassis.util import clock
+from onehall.contracts.errors import NotFound
 from services.cases.catalogue.source import publishing
+from services.cases.core.transaction import Transaction
+from services.cases.filing.automatic.store import save_stopped
+from services.cases.item_editing.opening.queries import supervised_items
 
 _CODES_PER_ENTRY: Final = 20
 
@@ -26,3 +30,13 @@ def set_online(
             named = ", ".join(changed[start : start + _CODES_PER_ENTRY])
             change_log.record(session, "item", named, "opened" if online else "closed", author)
     return changed
+
+
+def set_automatic_stopped(tx: Transaction, code: str, is_stopped: bool) -> None:
+    """Stop or resume automatic approval. This is no new version, so it needs no review, disturbs no draft, and holds
+    on every replica from the next filing on."""
+    if not any(item.code == code and item.automatic for item in supervised_items(tx)):
+        raise NotFound("item", code)
+    if save_stopped(tx.session, code, is_stopped=is_stopped):
+        change = "automatic approval stopped" if is_stopped else "automatic approval resumed"
+        change_log.record(tx.session, "item", code, change, tx.actor.subject)

@@ -12,6 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence
+from onehall.contracts import automatic_approval
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
@@ -23,6 +24,7 @@ from services.cases.catalogue.source.compiler import missing_to_open, split_by_r
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
 from services.cases.item_editing import store as drafts
+from services.cases.item_editing.automatic.queries import mark_automatic, mark_candidates
 from services.cases.item_editing.queries import name_of
 from services.cases.item_editing.review import agreements
 from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
@@ -130,9 +132,14 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
     shown = [row for row in rows if not states or row["state"] in states or row.get("draft") in states]
     ready = [row for row in rows if row["state"] == "guide"]
     shown += [row for row in ready if not set(row["doubts"]).isdisjoint(states)]
+    mark_automatic(tx, rows)
+    if automatic_approval.TAB in states:
+        mark_candidates(tx, rows)
+        shown = [row for row in rows if "automatic" in row]
     # the order does not depend on the state, so that a row stays where it was pressed
     shown.sort(
         key=lambda row: (
+            row.get("automatic") == "candidate",
             "draft" not in row,
             not row["documents"],
             (row["main_item"] or row["name"])["zh-Hans"],

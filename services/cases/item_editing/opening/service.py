@@ -19,6 +19,7 @@ BATCH_SIZE: Final = 100
 
 class OpeningEntrypoints(CasesBase):
     list_department_items = rpc_in_transaction(queries.list_department_items)
+    set_automatic_stopped = rpc_in_transaction(commands.set_automatic_stopped)
 
     @rpc
     def set_items_online(self, online: bool, code: str | None = None, q: str = "") -> ItemsChanged:

@@ -17,6 +17,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.store import document_in
 from services.cases.filing.eligibility.domain import condition_fields, unmet_conditions
+from services.cases.item_editing.automatic.rehearsal import rehearse
 from services.cases.rules import validation
 from services.cases.rules.workflow.states import OPEN
 
@@ -56,7 +57,10 @@ def impact_of(tx: Transaction, before: Mapping[str, ServiceItem], after: Mapping
     outcomes = Counter[str]()
     for row in sliced(rows):
         outcomes.update(_outcomes(before[row.item], after[row.item], row.form, row.files, day_of(row.submitted_at)))
-    return {"open_cases": open_cases, "begun_forms": begun_forms, "replayed": len(rows), "outcomes": dict(outcomes)}
+    impact = Impact(open_cases=open_cases, begun_forms=begun_forms, replayed=len(rows), outcomes=dict(outcomes))
+    if automatic := {code: after[code] for code in own if after[code].automatic}:
+        impact["automatic"] = rehearse(tx, automatic)
+    return impact
 
 
 def _outcomes(

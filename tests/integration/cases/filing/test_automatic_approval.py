@@ -12,6 +12,7 @@ from sqlalchemy import text
 
 from chassis.util import clock
 from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source import publishing
@@ -20,8 +21,10 @@ from services.cases.documents.results import official_seals
 from services.cases.filing.automatic import checks
 from services.cases.item_editing.linking import commands as linking
 from tests.support.cases.city import Replica
+from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 SUPERVISOR = Actor("otto", "web", roles=("officer", "supervisor"), department="civil-affairs")
 LICENCE = {"code": "cn-mining-licence", "name": "采矿许可证", "form": "certificate", "electronic": True}
@@ -41,6 +44,7 @@ AGE = {"field": "birth_date", "age": {"from": 60}, "otherwise": "未满60岁"}
 GUIDES = [
     RECORD | {"automatic": {"unread": [SHEET]}},
     read_guide("manual", "申请人身份证", "备案表"),
+    read_guide("untouched"),
     read_guide("plain") | ON,
     read_guide("matched") | {"automatic": {"assurance": 2}},
     read_guide("corporate") | ON | {"applicant": ["company_name", "credit_code"]},
@@ -242,3 +246,65 @@ def test_filing_again_undoes_no_revocation_and_overtakes_no_officer(city):
     for case in (first, second):
         city.decide(case, "accept_and_refuse")
     assert city.reasons(bob.file("plain")) == ["refused-before"]
+
+
+def test_other_services_pay_no_statement(city, monkeypatch):
+    def count():
+        ann = Applicant(city)
+        draft = ann.begin("untouched")
+        with counting(city.database) as statements:
+            ann.submit(draft)
+        return len(statements)
+
+    with_hook = count()
+    monkeypatch.setattr("services.cases.filing.submission.approve_or_refer", lambda *_: {})
+    assert with_hook == count()
+
+
+def test_one_tick_and_a_review_make_a_suggested_guide_automatic(city):
+    editor = staff_client(city, "civil-affairs")
+    home = "/department/items/manual"
+    assert f"{home}/procedure#automatic" in editor.get("/department/items?tab=automatic").text
+    city.decide(Applicant(city).file("manual", SHEET), "accept_and_approve")
+    city.decide(Applicant(city).file("manual", SHEET), "accept_and_refuse")
+    city.decide(Applicant(city, acr=2).file("manual", CARD, SHEET), "accept_and_refuse")
+    assert home not in editor.get("/department/items?tab=automatic").text
+
+    def publish(tick):
+        fields = PageForm(editor.get(f"{home}/procedure").text, "editor").fields
+        editor.post(f"{home}/procedure", data=fields | {"automatic.on": tick}, headers=HEADERS)
+        review = editor.get(f"{home}/review").text
+        for actor, action in ((replace(SUPERVISOR, subject="sub-1"), "submit"), (SUPERVISOR, "approve")):
+            revision = city.call("get_item_draft", "manual", False, actor=actor)["revision"]
+            city.call("review_item_draft", "manual", action, revision, actor=actor)
+        city.call("refresh_catalogue")
+        return review
+
+    review = publish(["on"])
+    assert "最近 3 件中，最多 2 件会自动批准。其中 1 件" in review
+    assert "只存档、不审核的材料：备案表" in review
+    assert "无犯罪记录证明" in review
+    assert city.reasons(Applicant(city).file("manual", SHEET)) == []
+    late = Applicant(city)
+    begun = late.begin("manual", SHEET)
+    publish([])
+    assert late.submit(begun)["status"] == "submitted"
+
+
+def test_a_supervisor_stops_it_with_one_press_and_lists_its_cases(city):
+    pages = staff_client(city, "civil-affairs", SUPERVISOR.roles)
+    with pytest.raises(NotPermitted):
+        city.call("set_automatic_stopped", "record", True, actor=replace(SUPERVISOR, roles=("officer", "editor")))
+    with pytest.raises(NotFound):
+        city.call("set_automatic_stopped", "record", True, actor=replace(SUPERVISOR, department="agriculture"))
+    pages.post("/department/items", data={"stop": "record"}, headers=HEADERS)
+    referred = Applicant(city).file("record", SHEET)
+    for url in ("/work", f"/cases/{referred['number']}"):
+        assert "主管暂停了自动审批" in pages.get(url).text
+    assert 'name="resume"' in pages.get("/department/items").text
+    pages.post("/department/items", data={"resume": "record"}, headers=HEADERS)
+    approved = Applicant(city).file("record", SHEET)
+    listed = pages.get("/cases?status=automatic&item=record").text
+    assert approved["number"] in listed
+    assert referred["number"] not in listed
+    assert "未经人工审核" in pages.get(f"/cases/{approved['number']}/result").text

@@ -1,0 +1,1 @@
+"""How a department finds, rehearses and stops automatic approval."""

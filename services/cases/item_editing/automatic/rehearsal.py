@@ -1,0 +1,76 @@
+"""Replays a service's last cases against automatic approval, for the officer who reviews it.
+
+The result is an upper bound. What cannot be told afterwards, such as the level of a sign-in, is taken as proved.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from sqlalchemy import Row, text
+
+from chassis.domain.working_days import day_of
+from onehall.contracts.actors import is_company
+from onehall.contracts.automatic_approval import Rehearsal
+from services.cases.catalogue.applicant_facts import MARK
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.validation.automatic_rules import is_generated
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.waivers import list_waived
+from services.cases.filing.automatic.checks import IDENTIFYING
+from services.cases.filing.automatic.domain import Proofs, list_reasons
+from services.cases.filing.automatic.store import WAS_REFUSED
+from services.cases.filing.eligibility.domain import HOLDS, LACKS
+
+MAX_CASES: Final = 200
+WAS_OVERRULED: Final = f"({WAS_REFUSED} OR cases.asked_at IS NOT NULL)"
+
+_LAST: Final = text(
+    f"""
+    SELECT item, form, applicant, submitted_at, is_identified, {WAS_OVERRULED} AS was_overruled,
+        decision IS NOT NULL AND NOT is_automatic AS was_decided,
+        coalesce(joint, partner, filed_hall) IS NULL AS is_direct, filing.actor, filing.details -> 'seen' AS seen,
+        (SELECT fields FROM account_differences WHERE number = cases.number AND item = cases.item) AS differing,
+        ARRAY(SELECT document FROM attachments WHERE number = cases.number AND status = 'clean') AS files,
+        ARRAY(SELECT document FROM absent_documents WHERE number = cases.number) AS absent,
+        ARRAY(SELECT document FROM evidence WHERE number = cases.number AND status = 'used') AS fetched
+    FROM (SELECT * FROM cases WHERE item = ANY (:codes) ORDER BY number DESC LIMIT :most) AS cases
+    LEFT JOIN case_history AS filing ON filing.number = cases.number AND filing.sequence = 1
+    """  # noqa: S608
+)
+
+
+def rehearse(tx: Transaction, items: Mapping[str, ServiceItem]) -> Rehearsal:
+    """The caller checks that the actor may read the cases of these items."""
+    rows = tx.session.execute(_LAST, {"codes": list(items), "most": MAX_CASES}).all()
+    passed = [row for row in sliced(rows) if _would_pass(tx, items[row.item], row)]
+    return {
+        "cases": len(rows),
+        "passed": len(passed),
+        "overruled": sum(row.was_overruled for row in passed),
+        "undecided": sum(not (row.was_overruled or row.was_decided) for row in passed),
+    }
+
+
+def _would_pass(tx: Transaction, item: ServiceItem, row: Row[Any]) -> bool:
+    is_by_agent = row.actor == "agent" and not is_company(row.applicant)
+    if item.automatic is None or is_by_agent or not row.is_direct:
+        return False
+    differing = filter(None, map(item.form.question, row.differing or ()))
+    if any(question.schema.get(MARK) in IDENTIFYING for question in differing):
+        return False
+    documents = {*row.fetched, *(row.seen or ())}
+    documents.update(list_waived(item.description, row.applicant, is_identified=row.is_identified))
+    documents.update(document.code for document in item.documents if is_generated(document, tx.catalogue))
+    conditions = item.description.get("conditions", ())
+    proofs = Proofs(
+        is_company=is_company(row.applicant),
+        documents=documents,
+        uploads=dict.fromkeys(set(row.files).difference(row.absent), True),
+        answers=item.form.questions.keys(),
+        certificates={rule[key]: key == HOLDS for rule in conditions for key in (HOLDS, LACKS) if key in rule},
+    )
+    answers = {name: answer for name, answer in row.form.items() if name in item.form.questions}
+    return not list_reasons(item, answers, item.automatic, proofs, day_of(row.submitted_at))

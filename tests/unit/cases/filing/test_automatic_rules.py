@@ -1,0 +1,101 @@
+"""Which services may be automatic, and that no single proof can be spared."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from onehall.contracts.automatic_approval import REASONS
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.filing.automatic.domain import Proofs, list_reasons
+from services.cases.item_editing.validation_errors import problems_across
+from tests.support.repository import ROOT
+
+SOURCE = {"code": "stall", "name": "摊贩备案", "department": "civil-affairs", "region": "511602", "automatic": {}}
+SOURCE |= {"summary": "备案", "promised_days": 3, "statutory_days": 9, "fee": 0}
+FORM = {"full_name": "李桂芳", "id_number": "11010519491231002X", "birth_date": "1949-12-31"}
+CONDITIONS = [{"field": "birth_date", "age": {"from": 60}}, {"holds": "permit"}, {"lacks": "card"}]
+
+
+def without_one(proofs, conditions):
+    """Yield the proofs with one of them missing or weaker, and the reason that an officer must then read."""
+    for code in proofs.documents:
+        rest = replace(proofs, documents=proofs.documents - {code})
+        yield rest, f"document:{code}"
+        yield replace(rest, declared={code}), f"document:{code}"
+        yield replace(rest, absent={code}), f"absent:{code}"
+        yield replace(rest, differing={code}), f"differs:{code}"
+        yield replace(rest, uploads={**proofs.uploads, code: True}), f"upload:{code}"
+    for code in proofs.uploads:
+        yield replace(proofs, uploads={**proofs.uploads, code: False}), f"upload:{code}"
+        yield replace(proofs, uploads=dict.fromkeys(proofs.uploads.keys() - {code}, True)), f"document:{code}"
+    for condition in conditions:
+        if code := condition.get("holds") or condition.get("lacks"):
+            unknown = {other: is_held for other, is_held in proofs.certificates.items() if other != code}
+            yield replace(proofs, certificates=unknown), "condition"
+            yield replace(proofs, certificates=unknown | {code: "lacks" in condition}), "condition"
+        else:
+            yield replace(proofs, answers=set()), "condition"
+    if proofs.is_company:
+        yield replace(proofs, is_company=False), "stated-company"
+
+
+@given(st.lists(st.booleans(), max_size=4), st.lists(st.sampled_from(CONDITIONS), unique_by=str), st.booleans())
+def test_without_any_one_proof_the_case_goes_to_an_officer(are_unread, conditions, is_company):
+    documents = {f"m-{number}": is_unread for number, is_unread in enumerate(are_unread)}
+    unread = [code for code, is_unread in documents.items() if is_unread]
+    source = SOURCE | {
+        "audience": "organisation" if is_company else "individual",
+        "applicant": ["birth_date"],
+        "documents": {code: f"材料{code}" for code in documents},
+        "conditions": [condition | {"otherwise": "不符合"} for condition in conditions],
+        "automatic": {"unread": unread},
+    }
+    item = ServiceItem(compile_item(source, "stall", online=True))
+    proofs = Proofs(
+        is_company=is_company,
+        documents=documents.keys() - unread,
+        uploads=dict.fromkeys(unread, True),
+        answers={"birth_date"},
+        certificates={"permit": True, "card": False},
+    )
+    today = date(2026, 1, 1)
+    assert list_reasons(item, FORM, item.automatic, proofs, today) == []
+    assert list_reasons(item, FORM | {"full_name": "同上"}, item.automatic, proofs, today) == ["doubt"]
+    for weaker, reason in without_one(proofs, conditions):
+        assert list_reasons(item, FORM, item.automatic, weaker, today) == [reason]
+
+
+SHEET = {"documents": {"sheet": "备案表"}}
+UNREAD = {"automatic": {"unread": ["sheet"]}}
+GRANTS = {"result": {"asks": {"amount": {"title": "金额", "kind": "amount"}}}}
+
+
+@pytest.mark.parametrize(
+    ("keys", "error"),
+    [
+        (SHEET | UNREAD, None),
+        (GRANTS | {"automatic": {"listed": True}}, None),
+        (GRANTS, "must fill in"),
+        (SHEET, "nothing can prove"),
+        (UNREAD, "is no upload"),
+        (SHEET | UNREAD | {"kind": "licence"}, "unread uploads"),
+        ({"fee": 5}, "with a fee"),
+        ({"handling": "visit"}, "must visit"),
+        ({"steps": ["现场核查", "审批"]}, "further steps"),
+        ({"steps": [{"name": "审批", "another_officer": True}]}, "further steps"),
+    ],
+)
+def test_a_service_that_needs_a_person_is_not_published_as_automatic(keys, error):
+    problems = problems_across([SOURCE | keys], [])["stall"]
+    errors = [problem["message"]["en"] for problem in problems if not problem["is_warning"]]
+    assert len(errors) == bool(error), errors
+    assert all(error in message for message in errors)
+
+
+def test_every_reason_has_a_text():
+    texts = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "gateway/locales/en").glob("*.po"))
+    assert [reason for reason in REASONS if f'"automatic.reason.{reason}"' not in texts] == []
