@@ -40,6 +40,7 @@ from cli.doctor import (
     unchosen_audiences,
     unprovided_documents,
     unstaffed_services,
+    upload_decoding,
     verified_identity,
     wrongly_issued_results,
 )
@@ -125,6 +126,7 @@ def _find() -> list[Finding]:
     found += [finding for each in stored for finding in each]
     found += [Finding(State.UNSEEN, "stored-unseen")] if len(stored) < len(of_cases) else []
     found += known.findings() if isinstance(known, external_logins.Logins) else [Finding(State.UNSEEN, "logins-unseen")]
+    found += upload_decoding.find()
     version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
     return [*root_causes.without_effects(found), version]
 

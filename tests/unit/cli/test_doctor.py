@@ -24,7 +24,7 @@ from cli.common import next_steps, parallel_checks, process_status
 from cli.common.findings import Finding
 from cli.common.output import Line, State, print_and_exit
 from cli.common.process_status import ProcessStatus
-from cli.doctor import clock_skew, command, databases, root_causes
+from cli.doctor import clock_skew, command, databases, root_causes, upload_decoding
 from cli.doctor.command import (
     _about_alerts,
     _about_calendar,
@@ -429,3 +429,15 @@ def test_every_dependency_has_a_chinese_name(language):
     ]
     parts = {*fixed, *named} - {dependency_health.DATABASE, dependency_health.BLOCKED}
     assert [part for part in parts if command._about_dependency(part, []).to_line(language).what.isascii()] == []
+
+
+def test_a_missing_decoder_or_sandbox_is_named_with_what_to_install(monkeypatch):
+    def refuse(*_arguments):
+        raise OSError
+
+    monkeypatch.setattr(upload_decoding, "landlock_abi_version", refuse)
+    monkeypatch.setattr("ctypes.CDLL", refuse)
+    lines = by_name(upload_decoding.find())
+    assert "libheif1" in lines["HEIC photos"].next
+    assert "Linux 5.13" in lines["Landlock"].next
+    assert "libseccomp2" in lines["seccomp"].next
