@@ -3,6 +3,13 @@
 ARG BASE=python:3.11-slim-trixie
 
 FROM ${BASE} AS start
+# Old Docker refuses the system call clone3, and pip would only say "can't start new thread"
+RUN python -c 'import threading; threading.Thread().start()' \
+    || { echo 'error: no thread can start. Docker 20.10.10 or later is needed' >&2; exit 1; }
+# Package mirrors. pip and npm read these variables, and ignore empty ones
+ARG PIP_INDEX_URL=
+ARG PIP_TRUSTED_HOST=
+ARG NPM_CONFIG_REGISTRY=
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
     PIP_NO_CACHE_DIR=1 \
     PIP_ROOT_USER_ACTION=ignore \
@@ -46,6 +53,10 @@ ENV ONEHALL_COMMIT=$COMMIT \
     PATH=/opt/onehall/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
     PYTHONUNBUFFERED=1
+# The root of a mirror that has debian/ and debian-security/
+ARG APT_MIRROR=
+RUN test -z "$APT_MIRROR" \
+    || sed -E -i "s|^URIs: [a-z]+://[^/]+|URIs: ${APT_MIRROR%/}|" /etc/apt/sources.list.d/debian.sources
 # libheif decodes HEIC photos, in a sandbox that libseccomp sets up. Debian 13 has its current release, and the encoder
 # x265 (GPL) is only recommended there
 RUN apt-get update \

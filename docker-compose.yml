@@ -6,7 +6,8 @@ name: onehall
 
 x-process: &process
   image: onehall:${ONEHALL_VERSION:-local}
-  build: .
+  # only `migrate` builds it: parallel builds of one tag can fail with "image already exists"
+  pull_policy: never
   init: true
   read_only: true
   tmpfs: [/tmp]
@@ -178,6 +179,7 @@ services:
 
   migrate:
     <<: *process
+    build: .
     command: [chassis.migrate]
     environment:
       <<: [*environment, *identity-database, *cases-database, *notify-database, *rating-database]
@@ -563,7 +565,7 @@ services:
     command: [aiosmtpd, --nosetuid, --listen, "0.0.0.0:8025", --class, aiosmtpd.handlers.Mailbox, /tmp/mail]
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
@@ -624,7 +626,7 @@ services:
 
   # Like Prometheus, it can be read by everybody who reaches its port, but nobody can change anything
   grafana:
-    image: grafana/grafana:12.1.1
+    image: grafana/grafana:13.2.3
     profiles: [dashboard]
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"

@@ -4,6 +4,7 @@ twice at once."""
 from __future__ import annotations
 
 import sys
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -153,7 +154,16 @@ def _configuration(service: str, connection: Connection) -> Config:
     return configuration
 
 
+def _require_threads() -> None:
+    """Migrations run first in every deployment, so this is where a container runtime that is too old shows."""
+    try:
+        threading.Thread().start()
+    except RuntimeError:
+        sys.exit("error: no thread can start. Old Docker refuses the system call clone3: use 20.10.10 or later")
+
+
 def main() -> None:
+    _require_threads()
     services = sys.argv[1:] or topology.SERVICES
     existing = [service for service in services if _stored(service)]
     if any(_is_behind(service) for service in existing):

@@ -97,9 +97,7 @@ def _copy_files(checkout: Path, target: Path, described: str) -> None:
             (target / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copyfile(checkout / name, target / name)
     (target / "deploy/compose/own").mkdir()
-    (target / "docker-compose.yml").write_text(
-        _IMAGE.sub(r"\1\2", described).replace("\n  build: .\n", "\n  pull_policy: never\n")
-    )
+    (target / "docker-compose.yml").write_text(_IMAGE.sub(r"\1\2", described).replace("\n    build: .\n", "\n"))
 
 
 def _signatures(folder: Path, scanner: str) -> str:

@@ -76,9 +76,10 @@ def test_the_other_machine_gets_the_same_services_and_secrets_of_its_own(machine
     assert here.keys() == there.keys()
     for name, service in there.items():
         assert f"{service.image.replace('/', '-').replace(':', '-')}.tar" in calls, "its image is loaded"
-        more = {"pull_policy": "never"} if service.image == compose_images.OURS else {}
         described = {key: value for key, value in here[name].described.items() if key != "build"}
-        assert service.described == described | more
+        assert service.described == described
+        assert service.image != compose_images.OURS or described["pull_policy"] == "never"
+    assert [name for name, service in here.items() if "build" in service.described] == ["migrate"]
     assert [series for series in ("4.1", "4.2", "4.3") if f"rabbitmq-{series}-management.tar" not in calls] == []
     assert "/new:ro --entrypoint sh clamav" in calls, "the signatures are copied"
 
