@@ -228,6 +228,14 @@ def bank_card(typed: str) -> str | None:
     return None if total % 10 else number
 
 
+def possible_bank_card(typed: str) -> str | None:
+    """Like `bank_card`, but also accept a UnionPay number with a wrong check digit: some issued cards have one."""
+    number = digits(typed)
+    if number.startswith("62") and _BANK_CARD.fullmatch(number):
+        return number
+    return bank_card(typed)
+
+
 def mail_address(typed: str) -> str | None:
     """Return an email address, or None if the text is not exactly one. It may have characters outside ASCII (RFC 6531).
     Addresses that need quotes (RFC 5321, section 4.1.2) are refused."""

@@ -34,7 +34,7 @@ def _telephone(text: str) -> str | None:
 _SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
 TIME_PARSERS = {"day-time": typed.day_time, "month": typed.month}
 _FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
-    "bank-card": typed.bank_card,
+    "bank-card": typed.possible_bank_card,
     "date": typed.day,
     "email": typed.mail_address,
     "citizen-id": id_number,

@@ -10,6 +10,7 @@ from typing import Any, Final
 from onehall.contracts.doubts.doubt import Doubt
 from onehall.contracts.questions import Condition, cell_key, decimals, kind_of
 from onehall.contracts.telephones import telephone
+from onehall.contracts.typed import bank_card
 
 _MIN_LENGTH: Final = 8
 """The minimum length at which two equal numbers count as a mistake. Shorter ones may be equal by chance."""
@@ -27,6 +28,8 @@ def find(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[
         yield from (Doubt(name, "no-phone") for name in own if not Condition.of_field(properties[name]))
     yield from _repeated(properties, answers)
     for name, field in properties.items():
+        if kind_of(field) == "bank-card" and answers.get(name) and not bank_card(str(answers[name])):
+            yield Doubt(name, "check-digit")
         for other in field.get("x-unlike", ()):
             if answers.get(name) and answers.get(name) == answers.get(other):
                 yield Doubt(name, "same-answer", other)

@@ -85,7 +85,7 @@ def is_telephone(value: object) -> bool:
 
 @FORMATS.checks("bank-card")
 def is_bank_card(value: object) -> bool:
-    return not isinstance(value, str) or typed.bank_card(value) == value
+    return not isinstance(value, str) or typed.possible_bank_card(value) == value
 
 
 def _matches(_: object, pattern: str, value: object, __: object) -> Iterator[ValidationError]:

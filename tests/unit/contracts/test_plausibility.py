@@ -4,10 +4,12 @@ from datetime import date
 
 import pytest
 
+from onehall.contracts import typed
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.doubts.words import is_name
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.rules.validation import is_bank_card
 
 CATALOGUE = shipped()
 
@@ -204,3 +206,12 @@ def test_digits_are_an_answer_where_a_number_is_asked_for() -> None:
 def test_a_room_number_needs_no_words(title, answer, rules):
     form = {"properties": {"room": {"type": "string", "x-title": {"zh-Hans": title}}}}
     assert [each.rule for each in find_doubts({"form": form}, {"room": answer})] == rules
+
+
+def test_a_unionpay_number_with_a_wrong_check_digit_is_only_doubted():
+    item = {"form": {"properties": {"card": {"type": "string", "format": "bank-card"}}}}
+    number = "6222020200112233445"
+    assert typed.bank_card(number) is None
+    assert is_bank_card(number)
+    assert [doubt.rule for doubt in find_doubts(item, {"card": number})] == ["check-digit"]
+    assert find_doubts(item, {"card": "4111111111111111"}) == []

@@ -54,7 +54,7 @@ def test_row_ids_follow_from_the_position_and_avoid_given_ones() -> None:
         ({"rent": "1.005"}, "rent", "x-decimals", 2),
         ({"rent": 0.1}, "rent", "type", "string"),
         ({"rent": "NaN"}, "rent", "format", "decimal"),
-        ({"card": "6222020200112233445"}, "card", "format", "bank-card"),
+        ({"card": "4111111111111112"}, "card", "format", "bank-card"),
         ({"open_to": "2027-01-05T08:29"}, "open_to", "x-not-before", "2027-01-05T08:30"),
         ({"open_to": "2027-02-30T08:00"}, "open_to", "format", "day-time"),
     ],
