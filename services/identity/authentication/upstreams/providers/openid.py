@@ -13,7 +13,7 @@ from typing import Any, Final
 from urllib.parse import quote, urlencode
 
 import httpx2
-from pydantic import Field, SecretStr
+from pydantic import Field, SecretStr, field_validator
 
 from onehall.contracts import identity_documents
 from services.identity.authentication.upstreams.base import (
@@ -63,7 +63,9 @@ _EVERY: Final = "*"
 
 
 class OpenIdOptions(Options):
-    issuer: HttpsUrl = Field(description="the provider's issuer, as its discovery document writes it")
+    issuer: HttpsUrl = Field(
+        description="the provider's issuer, as its discovery document writes it, or that document's URL"
+    )
     client_id: str = Field(description="our client id there")
     client_secret: SecretStr | None = Field(default=None, description="our secret there")
     scope: str = Field(default="openid profile", description="the scopes to ask for")
@@ -83,6 +85,12 @@ class OpenIdOptions(Options):
         "", "the levels to ask for, the preferred one first; many providers send no `acr` otherwise"
     )
     are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
+
+    @field_validator("issuer")
+    @classmethod
+    def _strip_discovery_path(cls, url: str) -> str:
+        # providers' consoles often show only the URL of the discovery document
+        return url.removesuffix(_DISCOVERY)
 
     @property
     def source(self) -> str:
