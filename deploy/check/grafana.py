@@ -16,4 +16,4 @@ def find_errors(root: Path) -> Iterator[str]:
         yield f"{FILE} is not what its panels say: run `{COMMAND}`"
     known = known_metrics(root)
     for query in queries():
-        yield from (f"{query}: {error}" for error in query_errors(query, known))
+        yield from (f"{query.expression}: {error}" for error in query_errors(query.promql, known))

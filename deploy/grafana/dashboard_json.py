@@ -63,7 +63,7 @@ def _shown(panel: Panel) -> dict[str, Any]:
         "description": panel.description,
         "datasource": _SOURCE,
         "targets": [
-            {"refId": name, "datasource": _SOURCE, "expr": query.expression, "legendFormat": query.legend}
+            {"refId": name, "datasource": _SOURCE, "expr": query.promql, "legendFormat": query.legend}
             for name, query in named
         ],
         "fieldConfig": {

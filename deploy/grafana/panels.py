@@ -10,6 +10,8 @@ from dataclasses import dataclass
 
 WINDOW = "$__rate_interval"
 """Grafana's variable for a time span that contains enough values."""
+RANGE = "$__range"
+"""Grafana's variable for the time span that the dashboard shows."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,12 +19,23 @@ class Query:
     """A query whose results are lines in a panel.
 
     `legend` is the template for the names of these lines. With `is_right` they belong to the axis on the right, which
-    is in seconds.
+    is in seconds. `limit` keeps only the lines with the highest peaks. With `may_be_empty`, a healthy platform can
+    have no line.
     """
 
     expression: str
     legend: str
     is_right: bool = False
+    limit: int | None = None
+    may_be_empty: bool = False
+
+    @property
+    def promql(self) -> str:
+        if self.limit is None:
+            return self.expression
+        # a plain topk() chooses anew at each point in time, and so draws more lines
+        peaks = f"max_over_time(({self.expression})[{RANGE}:] @ end())"
+        return f"({self.expression}) and topk({self.limit}, {peaks})"
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,10 +82,12 @@ _WAITS = Panel(
     "An event waits in the outbox of its service until it is published, and then in the queue of each subscriber.",
     "s",
     (
-        Query("max by (source) (onehall_outbox_oldest_seconds)", "events of {{source}} that are not published"),
-        Query("max by (queue) (onehall_queue_oldest_seconds)", "events in the queue {{queue}}"),
+        Query(
+            "max by (source) (onehall_outbox_oldest_seconds)", "events of {{source}} that are not published", limit=2
+        ),
+        Query("max by (queue) (onehall_queue_oldest_seconds)", "events in the queue {{queue}}", limit=3),
         Query("max(onehall_deliveries_oldest_seconds)", "emails and other messages to people"),
-        Query("max by (service, name) (onehall_schedule_oldest_seconds)", "scheduled {{name}} of {{service}}"),
+        Query("max by (service, name) (onehall_schedule_oldest_seconds)", "scheduled {{name}} of {{service}}", limit=2),
         Query("max(onehall_registry_question_oldest_seconds)", "questions to registers of evidence"),
         Query("max(onehall_logout_notice_oldest_seconds)", "notices to clients that a session has ended"),
     ),
@@ -88,15 +103,18 @@ _DEPENDENCIES = Panel(
             f'sum by (part) (rate(onehall_outside_seconds_count{{outcome="failed"}}[{WINDOW}]))'
             f" / (sum by (part) (rate(onehall_outside_seconds_count[{WINDOW}])) > 0)",
             "{{part}}: share that fails",
+            limit=5,
         ),
         Query(
             f'sum(rate(onehall_webhook_attempts_total{{outcome!="delivered"}}[{WINDOW}]))'
-            f" / (sum(rate(onehall_webhook_attempts_total[{WINDOW}])) > 0) or vector(0)",
+            f" / (sum(rate(onehall_webhook_attempts_total[{WINDOW}])) > 0)",
             "webhooks: share that fails",
+            may_be_empty=True,
         ),
         Query(
             f"histogram_quantile(0.95, sum by (part, le) (rate(onehall_outside_seconds_bucket[{WINDOW}])))",
             "{{part}}: time for an answer",
+            limit=4,
             is_right=True,
         ),
     ),
@@ -129,8 +147,10 @@ ROWS = (
                 (
                     Query(
                         "sum by (service, entrypoint)"
-                        f' (rate(onehall_entrypoint_total{{outcome="failed"}}[{WINDOW}])) > 0 or vector(0)',
+                        f' (rate(onehall_entrypoint_total{{outcome="failed"}}[{WINDOW}])) > 0',
                         "{{service}}.{{entrypoint}}",
+                        limit=10,
+                        may_be_empty=True,
                     ),
                 ),
             ),
@@ -153,9 +173,9 @@ ROWS = (
             ),
             Panel(
                 "Memory of each replica",
-                "How much memory each running process uses.",
+                "How much memory the ten largest processes use.",
                 "bytes",
-                (Query('process_resident_memory_bytes{job="onehall"}', "{{process}} {{instance}}"),),
+                (Query('process_resident_memory_bytes{job="onehall"}', "{{process}} {{instance}}", limit=10),),
             ),
         ),
     ),
@@ -180,8 +200,8 @@ ROWS = (
                 "A dead letter is an event that the subscriber could not handle.",
                 "short",
                 (
-                    Query("max by (queue) (onehall_queue_messages)", "{{queue}}"),
-                    Query("max by (queue) (onehall_dead_letters)", "{{queue}}: dead letters"),
+                    Query("max by (queue) (onehall_queue_messages)", "{{queue}}", limit=5),
+                    Query("max by (queue) (onehall_dead_letters)", "{{queue}}: dead letters", limit=5),
                 ),
             ),
             Panel(
@@ -192,6 +212,7 @@ ROWS = (
                     Query(
                         f"sum by (channel, outcome) (rate(onehall_deliveries_total[{WINDOW}]))",
                         "{{channel}}: {{outcome}}",
+                        limit=10,
                     ),
                 ),
             ),
@@ -199,12 +220,19 @@ ROWS = (
                 "Attempts refused by a rate limit",
                 "How many are refused in a minute. If there are many of one kind, somebody is probably guessing.",
                 "short",
-                (Query(f"sum by (rule) (rate(onehall_limits_reached_total[{WINDOW}])) * 60 or vector(0)", "{{rule}}"),),
+                (
+                    Query(
+                        f"sum by (rule) (rate(onehall_limits_reached_total[{WINDOW}])) * 60 > 0",
+                        "{{rule}}",
+                        limit=10,
+                        may_be_empty=True,
+                    ),
+                ),
             ),
         ),
     ),
 )
 
 
-def queries() -> list[str]:
-    return [query.expression for row in ROWS for panel in row.panels for query in panel.queries]
+def queries() -> list[Query]:
+    return [query for row in ROWS for panel in row.panels for query in panel.queries]
