@@ -233,6 +233,7 @@ class LocaleTemplates:
     taken_subject: str
     taken_body: Template
     events: Mapping[str, Mapping[str, str]]
+    short_subjects: Mapping[str, str]
     html: MailWords
     sms: dict[str, Template]
     digest_subject: Template
@@ -309,6 +310,12 @@ def shipped(event: str, locale: str) -> Mapping[str, str]:
     """Return the subject and the body of the text about an event that comes with this release. Raise `KeyError` if
     there is none."""
     return templates_of(locale).events[event]
+
+
+def shipped_short(event: str, locale: str) -> Mapping[str, str]:
+    """Like `shipped`, for a channel that cuts subjects."""
+    text = shipped(event, locale)
+    return {**text, "subject": templates_of(locale).short_subjects.get(event, text["subject"])}
 
 
 @lru_cache(maxsize=1_000)
@@ -572,6 +579,7 @@ def templates_of(locale: str) -> LocaleTemplates:
         events={
             event: {part: text.rstrip() for part, text in texts.items()} for event, texts in source["events"].items()
         },
+        short_subjects=source["short-subjects"],
         html=MailWords(**source["html"]),
         sms=compiled(source["sms"]),
         digest_subject=ENVIRONMENT.from_string(source["digest"]["subject"]),

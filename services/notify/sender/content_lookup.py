@@ -53,6 +53,7 @@ from services.notify.rendering import (
     how_to_rate,
     known_locale,
     render_as,
+    shipped_short,
     with_preferences_link,
 )
 from services.notify.security_notice_client import SecurityNotice
@@ -212,6 +213,8 @@ class Notifications:
         (piece,) = pieces
         topic, own, case_state = piece.topic, piece.own, piece.topic.case_state
         custom_text, approved = (own.texts[locale], own.approved.get(locale, {})) if own else (None, {})
+        if channel.max_characters and not own:
+            custom_text = shipped_short(topic.event, locale)
         is_whole = own is not None and own.channel == channel.name
         text = render_as(channel.form, topic, locale, piece.names, self._base_url, name, custom_text, is_whole)
         version = own.version if own else None

@@ -56,6 +56,111 @@ helped:
   case.withdrawn: "{{ name }} withdrew this application for you."
   other: "{{ name }} did this for you."
 
+# for WeChat, which shows 20 characters: replaces each subject that needs more to say what has happened
+short-subjects:
+  case.submitted: Application received
+  case.accepted: Work has begun
+  case.correction-requested: Something is missing
+  case.photo-requested: We need your photo
+  question.asked: We have a question
+  case.corrected: Corrections received
+  case.approved: Application approved
+  case.refused: Application refused
+  case.withdrawn: Withdrawn as asked
+  case.provisionally-accepted: Begun, documents due
+  case.supplied: Documents received
+  case.not-accepted: We cannot process it
+  case.suspended: Application paused
+  case.appointment-made: New appointment
+  case.appointment-moved: Appointment changed
+  case.appointment-off: Appointment is off
+  case.resumed: Work continues
+  case.delegated: Another office helps
+  case.passed-on: Documents on the way
+  case.papers-returned: Documents are back
+  case.transferred: Now at right office
+  case.delivered: Result delivered
+  work.delivery-undone: Result still waiting
+  case.result-revoked: Result now invalid
+  case.evidence-answered: Check your document
+  case.evidence-overdue: A document is late
+  case.limit-moved: Dates have changed
+  case.lapsed: Ended, not complete
+  case.reopened: Application reopened
+  case.reopened-revoked: Result now invalid
+  case.reopened-restored: Old result is back
+  case.result-revoked-restored: Old result is back
+  reminder.apply-now: You can apply now
+  reminder.answer-due: Still not complete
+  reminder.appointment: Appointment soon
+  reminder.step-due: It is your turn
+  reminder.result-waiting: Collect your result
+  reminder.certificate-ending: Certificate expiring
+  ticket.moved: "Now at {{ starts_at }}"
+  ticket.tomorrow: "Come on {{ starts_at }}"
+  ticket.cancelled: Booking cancelled
+  ticket.hall-closed: Closed, book again
+  ticket.near: "{{ queue_number }}, get ready"
+  draft.expiring: Draft ends in 3 days
+  draft.item-withdrawn: Service has closed
+  draft.expired: Draft deleted
+  rating.reminded: Please rate us
+  message.received: Message received
+  message.handed-on: Message forwarded
+  message.prolonged: Answer takes longer
+  message.merged: Others wrote, too
+  message.answered: Message answered
+  message.referred: Ask another office
+  message.closed: Message closed
+  message.published: Answer published
+  message.publication-refused: Message kept private
+  rectification.answered: Rating answered
+  rectification.settled: Is it solved?
+  rectification.closed: Rating reviewed
+  rater.answered: Rating answered
+  rater.asked: Did you rate us?
+  account.registered: Welcome
+  account.details-claimed: Check your account
+  account.look-answered: Report answered
+  company.stated: Company was named
+  company.invited: Invited by a company
+  company.representative-replaced: Your role has ended
+  company.member-removed: Your role has ended
+  company.representative-changed: New representative
+  case.escalated: Overdue case
+  case.escalated-further: Overdue case
+  case.escalated-unattended: Overdue case
+  message.escalated: Overdue message
+  message.escalated-further: Overdue message
+  message.escalated-unattended: Overdue message
+  rectification.escalated: Overdue bad rating
+  rectification.escalated-further: Overdue bad rating
+  rectification.escalated-unattended: Overdue bad rating
+  work.escalating: Do this case today
+  work.escalating-department: Claim a case today
+  work.escalated: Your case is overdue
+  work.given: Case assigned to you
+  work.shared: New cases for you
+  work.given-department: Case for your office
+  work.unstaffed: Service lacks staff
+  work.unstaffed-further: Service lacks staff
+  work.item-review-wanted: Change needs review
+  work.item-published: Change published
+  work.item-returned: Change returned
+  work.item-failed: Change not published
+  work.opinion-wanted: Opinion wanted
+  work.opinion-wanted-department: Opinion wanted
+  work.opinion-given: Opinion arrived
+  work.opinion-missed: Opinion is overdue
+  work.opinion-ended: Opinion not needed
+  work.opinion-ended-department: Opinion not needed
+  work.call-wanted: Call the applicant
+  work.call-wanted-department: Call the applicant
+  work.appointment-off: Appointment is off
+  work.appointment-off-department: Appointment is off
+  work.basis-lost: Prior approval void
+  work.basis-lost-department: Prior approval void
+
 events:
   case.submitted:
     subject: "We have received your application: {{ item }}"

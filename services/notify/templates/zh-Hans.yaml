@@ -54,6 +54,14 @@ helped:
   case.withdrawn: "{{ name }}代您撤回了这份申请。"
   other: "这件事由{{ name }}代您办理。"
 
+# for WeChat, which shows 20 characters: replaces each subject that needs more to say what has happened
+short-subjects:
+  case.correction-requested: "请{% if by %}在{{ by }}前{% endif %}补充材料：{{ item }}"
+  case.provisionally-accepted: "已开始办理，请{% if by %}在{{ by }}前{% endif %}补材料：{{ item }}"
+  reminder.answer-due: "还缺材料，请{% if by %}在{{ by }}前{% endif %}补交：{{ item }}"
+  reminder.certificate-ending: "您的证照即将到期：{{ item }}"
+  ticket.hall-closed: 大厅关闭，预约已取消，请另选时间
+
 events:
   case.submitted:
     subject: "已收到您的申请：{{ item }}"

@@ -54,6 +54,14 @@ helped:
   case.withdrawn: "{{ name }}代您撤回了這份申請。"
   other: "這件事由{{ name }}代您辦理。"
 
+# for WeChat, which shows 20 characters: replaces each subject that needs more to say what has happened
+short-subjects:
+  case.correction-requested: "請{% if by %}在{{ by }}前{% endif %}補充材料：{{ item }}"
+  case.provisionally-accepted: "已開始辦理，請{% if by %}在{{ by }}前{% endif %}補材料：{{ item }}"
+  reminder.answer-due: "還缺材料，請{% if by %}在{{ by }}前{% endif %}補交：{{ item }}"
+  reminder.certificate-ending: "您的證照即將到期：{{ item }}"
+  ticket.hall-closed: 大廳關閉，預約已取消，請另選時間
+
 events:
   case.submitted:
     subject: "已收到您的申請：{{ item }}"
