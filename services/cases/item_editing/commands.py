@@ -10,6 +10,7 @@ from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_editing import ItemDraft, Source
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import blank_form_store
 from services.cases.item_editing import access, draft_validation, queries, store
 from services.cases.item_editing.bundles.proposals import list_waiting, with_proposal
 from services.cases.item_editing.domain import Draft
@@ -61,6 +62,8 @@ def discard(tx: Transaction, code: str, revision: int) -> None:
         _require_revision(draft, revision)
         access.require_may_change(tx.actor, draft.source, draft.base)
         _close(tx, draft)
+        if draft.base is None and code not in tx.catalogue:
+            blank_form_store.discard_all(tx.session, code, tx.now)
 
 
 def store_revision(tx: Transaction, draft: Draft, source: Source, field: str = "") -> Draft:

@@ -5,15 +5,19 @@ from __future__ import annotations
 from functools import cache
 from typing import Final
 
+from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
 from services.cases.catalogue import yaml_loader
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Target
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import blank_form_store
 from services.cases.item_editing import access, commands, queries, store
 from services.cases.item_editing.bundles.proposals import with_proposal
 from services.cases.item_editing.domain import Draft
@@ -59,7 +63,21 @@ def begin_draft(
     original = _template(tx, template, own) if template else _copy(tx, copy_of, own) if copy_of else {}
     source = own | {key: value for key, value in original.items() if key not in (*own, *_NOT_COPIED)}
     commands.store_revision(tx, Draft(code, source, None, {}), with_proposal(tx, source))
+    # Version skew with 0.5: it would not find the bytes of a copied blank, and has no links.
+    if copy_of and not template and feature_gates.is_finished(tx.session, "0.6.0"):
+        _copy_stored_parts(tx, copy_of, code)
     return code
+
+
+def _copy_stored_parts(tx: Transaction, original: str, copy: str) -> None:
+    """Copy what is stored beside a source. A copy is another service, so it does not join the original's family."""
+    items = split_by_region(queries.require_own(tx, original).source)
+    if original not in items:
+        original = next(iter(items))
+    blank_form_store.copy_all(tx.session, original, copy)
+    confirmed = link_store.load(tx.session).confirmed
+    links = {Target(target.name, copy): link for target, link in confirmed.items() if target.item == original}
+    link_store.save(tx.session, links, tx.actor.subject, tx.now)
 
 
 def _regions(tx: Transaction) -> list[str]:

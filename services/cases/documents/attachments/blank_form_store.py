@@ -1,4 +1,7 @@
-"""The table of blanks and samples. A row with `discard_at` is still being uploaded, or was replaced or removed."""
+"""The table of blanks and samples. A row with `discard_at` is still being uploaded, or was replaced or removed.
+
+A row with `copy_of` uses the bytes of that row, which are kept for as long as it has copies.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,16 @@ _ATTACH = text(
 )
 _DISCARD = text(f"UPDATE blank_forms SET discard_at = :at WHERE {_SLOT} AND discard_at IS NULL")  # noqa: S608
 _LOAD = text(f"SELECT * FROM blank_forms WHERE {_SLOT} AND discard_at IS NULL")  # noqa: S608
-_DISCARDED = text("SELECT CAST(id AS text) FROM blank_forms WHERE discard_at < :now LIMIT :most")
+_DISCARDED = text(
+    "SELECT CAST(id AS text) FROM blank_forms AS original WHERE discard_at < :now"
+    " AND NOT EXISTS (SELECT FROM blank_forms WHERE copy_of = original.id) LIMIT :most"
+)
+_COPY = text(
+    "INSERT INTO blank_forms (id, copy_of, item, document, kind, name, added_by, part, length, media_type, sha256)"
+    " SELECT gen_random_uuid(), coalesce(copy_of, id), :copy, document, kind, name, added_by, part, length, media_type,"
+    " sha256 FROM blank_forms WHERE item = :item AND discard_at IS NULL"
+)
+_DISCARD_ALL = text("UPDATE blank_forms SET discard_at = :at WHERE item = :item AND discard_at IS NULL")
 _FORGET = text("DELETE FROM blank_forms WHERE id = ANY(CAST(:ids AS uuid[])) AND discard_at IS NOT NULL")
 
 
@@ -42,6 +54,14 @@ def attach(session: Session, slot: Slot, file: str, stored: Mapping[str, Any], n
 
 def discard(session: Session, slot: Slot, at: datetime) -> None:
     session.execute(_DISCARD, slot._asdict() | {"at": at})
+
+
+def copy_all(session: Session, item: str, copy: str) -> None:
+    session.execute(_COPY, {"item": item, "copy": copy})
+
+
+def discard_all(session: Session, item: str, at: datetime) -> None:
+    session.execute(_DISCARD_ALL, {"item": item, "at": at})
 
 
 def load(session: Session, slot: Slot) -> Row[Any] | None:

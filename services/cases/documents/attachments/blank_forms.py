@@ -83,7 +83,7 @@ def get_blank_form(tx: Transaction, code: str, document: str, kind: str) -> Stor
     if row is None:
         raise NotFound("file", document)
     return {
-        "id": str(row.id),
+        "id": str(row.copy_of or row.id),
         "name": row.name,
         "media_type": row.media_type,
         "length": row.length,

@@ -25,6 +25,9 @@ from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.queries import get_draft
+from services.cases.item_editing import commands as item_drafts
+from services.cases.item_editing import new_items
+from services.cases.item_editing.domain import Draft
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT
@@ -146,3 +149,22 @@ def test_a_draft_asks_for_the_id_card_when_its_applicant_changes(call):
     assert call(person, get_draft, draft)["documents"]["missing"] == []
     call(person, save_draft, draft, None, {"full_name": "王小二"}, None)
     assert call(person, get_draft, draft)["documents"]["missing"] == ["card"]
+
+
+def test_a_copied_service_keeps_its_blank_when_the_original_removes_it(call, cases_database):
+    later = datetime.now(UTC) + timedelta(days=1)
+    file = call(EDITOR, blank_forms.begin_blank_form, *SLOT, "form.doc")["id"]
+    call(EDITOR, blank_forms.attach_blank_form, *SLOT, file, STORED)
+    call(EDITOR, item_drafts.store_revision, Draft(ITEM.code, SOURCE, None, {}), SOURCE)
+    code = call(EDITOR, new_items.begin_draft, "养猫登记", "511602", "", ITEM.code)
+    call(EDITOR, blank_forms.remove_blank_form, *SLOT)
+
+    published = Catalogue([ServiceItem(ITEM.description | {"code": code})])
+    with opened(cases_database, actor=citizen(), catalogue=published) as tx:
+        assert blank_forms.get_blank_form(tx, code, "form", "blank")["id"] == file
+    assert file not in call(SYSTEM, take_unwanted, now=later)
+    assert call(SYSTEM, needed_in_backup) == [file]
+
+    call(EDITOR, item_drafts.discard, code, 1)
+    call(SYSTEM, forget_attachments, call(SYSTEM, take_unwanted, now=later))
+    assert call(SYSTEM, take_unwanted, now=later) == [file]
