@@ -15,6 +15,7 @@ from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 from onehall.contracts.responses.licences import CaseLicence
+from onehall.contracts.responses.offers import CaseOffer
 from onehall.contracts.responses.tasks import CompanyTasks, Task
 
 
@@ -140,6 +141,8 @@ class Overview(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     offers: list[dict[str, Any]]
+    has_offer_lists: NotRequired[bool]
+    """Whether any department has a running list. It says nothing about the reader."""
     companies: NotRequired[CompanyTasks]
 
 
@@ -321,6 +324,7 @@ class StaffFields(TypedDict):
     looked_at_by: NotRequired[str | None]
     """The name of a colleague who is viewing the case now."""
     may_ask_for_opinion: NotRequired[bool]
+    list_offer: NotRequired[CaseOffer | None]
     call: NotRequired[CallView | None]
 
 

@@ -31,6 +31,7 @@ from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.encryption import Ciphers, ciphers_of
+from services.cases.core.offers import store as offers
 from services.cases.documents.results.backfill import rehash
 from services.identity.authentication.security_notices.key_rotation import rotate_codes
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
@@ -153,6 +154,7 @@ def _rehash_answers(ciphers: Ciphers) -> None:
     click.echo(f"the answers of {count} cases can be found with the current key")
     count = rehash(database, catalogue, ciphers)
     click.echo(f"the numbers of {count} results can be found with the current key")
+    click.echo(f"{offers.rehash(database, ciphers)} offers can be found with the current key")
 
 
 OF_CASES = {"webhook": cases_columns.OF_WEBHOOK_KEY, "cases": cases_columns.OF_CASES_KEY}

@@ -9,6 +9,7 @@ from typing import Any, Final
 from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.util import clock, yaml_files
+from cli.demo import offers
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
@@ -53,7 +54,7 @@ def seed_guides(database: Database) -> None:
     _apply(database, publishing.plan_opening(database, [*codes, AUTOMATIC_CODE], online=True))
     if is_upgraded:
         copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
-        _apply(database, replace(publishing.plan_files(database, copies), max_bulletins=0))
+        _apply(database, replace(publishing.plan_files(database, [*copies, offers.FILE]), max_bulletins=0))
 
 
 def _confirm_family(database: Database) -> None:

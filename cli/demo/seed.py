@@ -12,6 +12,7 @@ from chassis.db.database import Database
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import OperatorSettings
 from cli.demo.guides import seed_guides
+from cli.demo.offers import seed_offer
 from services.cases.casework.standard_texts.demo import seed_texts
 from services.cases.core.partners.demo import seed_partner
 from services.cases.documents.evidence_sources.demo import seed_registers
@@ -33,6 +34,7 @@ def create(settings: OperatorSettings) -> None:
         raise click.ClickException(message) from error
     database = Database(database_url("cases"), pool_size=1)
     seed_guides(database)
+    seed_offer(database)
     with database.transaction() as session:
         for department in DEPARTMENTS:
             subscriptions.add_own_subscription(session, department, "cases", created_by="demo", now=now)

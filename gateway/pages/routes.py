@@ -130,6 +130,9 @@ from gateway.pages.item_editor import versions as item_versions
 from gateway.pages.kiosk import progress as kiosk_progress
 from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
 from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
+from gateway.pages.offers import lists as offer_lists
+from gateway.pages.offers import own as own_offers
+from gateway.pages.offers import upload as offer_upload
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
 from gateway.pages.results import case_result, certificates, licence_changes, verify
 from gateway.web import download_fallback
@@ -310,6 +313,10 @@ _add(item_preview.router)
 _add(item_opening.router)
 _add(document_links.router)
 _add(families.router)
+_add(offer_upload.router)
+_add(offer_lists.router)
+for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base, VISIT_CHANNEL.base):
+    _add(own_offers.router, prefix)
 _add(item_review.router)
 _add(item_versions.router)
 _add(new_item.router)

@@ -9,7 +9,6 @@ from typing import Any, Final
 
 from gateway.rpc.calls import Calls, UnknownMethod
 from gateway.rpc_methods import cases, identity, notify, rating
-from onehall.contracts.responses.personal_data import OwnReminder
 
 PAGE_SIZE: Final = 100
 MAX_PAGES: Final = 20
@@ -25,7 +24,7 @@ async def gather(calls: Calls) -> dict[str, Any]:
     API returns the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those
     to departments.
 
-    Each page of the list of cases takes two RPCs. That makes 127 RPCs for the largest file, and 13 for nearly
+    Each page of the list of cases takes two RPCs. That makes 128 RPCs for the largest file, and 14 for nearly
     everybody.
     """
     # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
@@ -41,14 +40,15 @@ async def gather(calls: Calls) -> dict[str, Any]:
         "preferences": calls.call(notify.get_preferences),
         "certificates": _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
         "evidence": _pages(lambda cursor: calls.call(cases.list_own_evidence, cursor, PAGE_SIZE, True)),
-        "reminders": _reminders(calls),
+        "reminders": _unless_unknown(calls.call(cases.get_own_reminders)),
+        "offers": _unless_unknown(calls.call(cases.get_own_offers)),
     }
     return known | dict(zip(parts, await asyncio.gather(*parts.values()), strict=True))
 
 
-async def _reminders(calls: Calls) -> list[OwnReminder] | None:
+async def _unless_unknown(call: Awaitable[object]) -> object:
     try:
-        return await calls.call(cases.get_own_reminders)
+        return await call
     except UnknownMethod:
         # Version skew with 0.5: it cannot list them, and an empty list would say that there are none.
         return None

@@ -19,6 +19,7 @@ from chassis.util.linkify import linkify
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
+from gateway.certificates.template_context import in_words
 from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, SITE_NAME, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
@@ -223,6 +224,7 @@ def _environment(translate: Catalogue) -> Environment:
         "event_of": event_of,
         "in_one_line": partial(in_one_line, translate=translate),
         "fee_in_words": partial(fee_in_words, translate=translate),
+        "fields_in_words": partial(in_words, translate=translate),
         "receipt_of": receipt_of,
         "dial": dial,
         "has_halls": lambda: bool(city.current().open_halls),

@@ -30,6 +30,9 @@ REASONS: Final = (
     "warning",
     "error",
     "not-listed",
+    "offer-used",
+    "offer-unproved",
+    "offer-outdated",
 )
 """A reason about a document is followed by a colon and the document's code. Only staff read reasons."""
 

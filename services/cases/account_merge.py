@@ -20,6 +20,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.casework.reminders import store as reminders
 from services.cases.core import account_merge as core
+from services.cases.core.offers import store as offers
 from services.cases.documents import account_merge as documents
 from services.cases.filing import account_merge as filing
 from services.cases.filing.drafts.commands import schedule_expiry_after_merge
@@ -67,6 +68,7 @@ def _merge(session: Session, previous: str, account: str) -> list[tuple[str, str
     drafts = filing.merge_accounts(session, previous, account)
     moved = core.merge_accounts(session, previous, account)
     documents.merge_accounts(session, previous, account, drafts, moved)
+    offers.move(session, previous, account)
     my_cases.forget(session, previous)
     reminders.merge_accounts(session, previous, account)
     for draft, expires_at in drafts.items():

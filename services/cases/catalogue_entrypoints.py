@@ -27,6 +27,7 @@ from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import quick_filing, start_page
+from services.cases.filing.drafts.for_offer import add_offer
 from services.cases.item_editing.linking.queries import count_waiting
 from services.cases.item_editing.preview import ItemPreview, get_preview
 from services.cases.reports.failed_searches import buffer
@@ -142,6 +143,6 @@ class CatalogueEntrypoints(CasesBase):
         with self.transaction() as tx:
             start = {"item": described} | start_page.get_start(tx, item, account, answers or {})
             if may_file(tx.actor, item):
-                start["item"] = licence_choices.offer(tx, described, tx.actor.subject)
+                start["item"] = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject), account)
             start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})

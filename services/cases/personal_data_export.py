@@ -9,14 +9,18 @@ from sqlalchemy import select
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.offers import OfferView
 from onehall.contracts.responses.personal_data import OwnReminder
 from onehall.contracts.responses.queue_tickets import OwnTicket
+from services.cases.casework.offer_views import describe_offer
 from services.cases.casework.reminders import store as reminders
 from services.cases.casework.step_records.queries import records_for
 from services.cases.core import contact_details, store
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.form_versions.store import load_for_parts
 from services.cases.core.joint_parts import store as joint
+from services.cases.core.offers import store as offers
+from services.cases.core.offers.domain import can_see
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, time_view
 from services.cases.documents.absences import store as absences
@@ -83,6 +87,14 @@ def get_own_tickets(tx: Transaction) -> list[OwnTicket]:
 def get_own_reminders(tx: Transaction) -> list[OwnReminder]:
     _require_themselves(tx.actor)
     return [OwnReminder(item=item, at=time_view(at)) for item, at in reminders.list_all(tx.session, tx.actor.subject)]
+
+
+def get_own_offers(tx: Transaction) -> list[OfferView] | None:
+    """Return the caller's rows of approved lists, used or not. Below level 3, None says nothing either way."""
+    _require_themselves(tx.actor)
+    if not can_see(tx.actor):
+        return None
+    return [describe_offer(tx, offer) for offer in offers.list_for_account(tx, tx.actor.subject)]
 
 
 def _require_themselves(actor: Actor) -> None:

@@ -34,6 +34,7 @@ from onehall.contracts.events import (
     ItemReviewEnded,
     ItemReviewWanted,
     MessageEvent,
+    OfferMade,
     RaterEvent,
     RectificationClosed,
     RectificationEvent,
@@ -155,9 +156,9 @@ def notify_of_draft(session: Session, envelope: Envelope) -> None:
 
 
 def notify_of_item(session: Session, envelope: Envelope) -> None:
-    """Notify somebody that they can apply for a service now. They have asked for this message."""
+    """Notify somebody that they can apply for a service now, or that it is offered to them."""
     event = envelope.data
-    if not isinstance(event, ApplyNow):
+    if not isinstance(event, ApplyNow | OfferMade):
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
     recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)

@@ -111,6 +111,7 @@ _WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opi
 _LISTS: Final = {"rectification.escalated": "work/rectifications", **dict.fromkeys(OF_TICKETS, "bookings")}
 
 APPLY_NOW: Final = "reminder.apply-now"
+OFFER_MADE: Final = "offer.made"
 """The event for a person who has asked to be notified when they can apply for a service. It names the service item, and
 no case."""
 
@@ -147,7 +148,9 @@ class Topic:
     def link(self, base_url: str) -> str:
         url = self._url(base_url)
         # these pages name no case, so they would open as the member's own
-        if self.on_behalf_of and (self.event.startswith("draft.") or self.event in (*OF_TICKETS, APPLY_NOW)):
+        if self.on_behalf_of and (
+            self.event.startswith("draft.") or self.event in (*OF_TICKETS, APPLY_NOW, OFFER_MADE)
+        ):
             return f"{url}?for-company={self.on_behalf_of}"
         return url
 
@@ -175,6 +178,8 @@ class Topic:
             return "account/companies"
         if self.event == UNSTAFFED:
             return f"items/{self.item}"
+        if self.event == OFFER_MADE:
+            return "offers"
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
         if self.event.startswith("work.item-"):

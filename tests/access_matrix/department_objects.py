@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 
 import httpx2
 
+from cli.demo import offers
 from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.access_matrix.callers import Caller
@@ -49,6 +50,12 @@ class OfficeObjects:
 
     def item_review(self) -> Parameters:
         return self.item_forms() | {"view": "form"}
+
+    def listed_item(self) -> Parameters:
+        return {"code": offers.ITEM}
+
+    def offer_list(self) -> Parameters:
+        return {"offer_list": offers.LIST_ID, "line": "3"}
 
     def bundle(self) -> Parameters:
         return {"code": "birth"}

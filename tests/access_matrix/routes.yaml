@@ -61,6 +61,8 @@ objects:
   subscription: officers program system
   place: signed-in
   item-review: officers
+  listed-item: supervisor
+  offer-list: officers
   bundle: officers
   bulletin: office
   letters: officers
@@ -383,6 +385,16 @@ routes:
   HEAD /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
   GET /department/items/{code}/preview/{view}: {names: item-review, may: supervisor}
   POST /department/items/{code}/preview/{view}: {names: item-review, may: supervisor}
+  GET /department/offers/new/{code}: {names: listed-item}
+  POST /department/offers/new/{code}: {names: listed-item}
+  GET /department/offers/new/{code}/blank.xlsx: {names: listed-item}
+  GET /department/offers/{offer_list}: {names: offer-list}
+  POST /department/offers/{offer_list}: {names: offer-list}
+  GET /department/offers/{offer_list}/export.xlsx: {names: offer-list}
+  GET /department/offers/{offer_list}/cancel: {names: offer-list}
+  POST /department/offers/{offer_list}/cancel: {names: offer-list}
+  GET /department/offers/{offer_list}/cancel/{line}: {names: offer-list}
+  POST /department/offers/{offer_list}/cancel/{line}: {names: offer-list}
   GET /department/items/{code}/review: {names: item-review}
   POST /department/items/{code}/review: {names: item-review, sends: {do: x}}
   GET /department/items/{code}/versions: {names: item-review, may: supervisor}

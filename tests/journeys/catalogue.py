@@ -43,6 +43,7 @@ class Service(Value):
     needs_visit = False
     lacks_documents = False
     is_automatic = False
+    is_listed = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
     family: tuple[str, ...] = ()
@@ -231,6 +232,28 @@ class Automatic(Service):
         return None
 
 
+class Listed(Automatic):
+    """An imported benefit that is offered from a list. The applicant is on it."""
+
+    name = "listed"
+    is_listed = True
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        if edition == 1:
+            header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,法定办结时限,承诺办结时限"
+            file = city.folder / f"{code}.csv"
+            file.write_text(
+                f"{header}\n{code},摊位补贴,行政给付,市场监督管理局,{REGION},20个工作日,5个工作日\n", encoding="utf-8"
+            )
+            city.run("catalogue", "import", str(file))
+        source = yaml.safe_load(city.run("catalogue", "export", code))
+        # optional, because the courses approve without values
+        result = {"name": "补贴核定书", "asks": {"amount": {"title": "补贴金额", "kind": "amount", "optional": True}}}
+        _publish_sources(city, source | {"automatic": {"listed": True}, "result": result, "promised_days": 6 - edition})
+        if edition == 1:
+            city.run("catalogue", "open", code)
+
+
 class Template(Service):
     """A copy of the shipped template with which a company's registration is changed."""
 
@@ -269,4 +292,4 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Automatic(), Template(), Bundle())
+SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Automatic(), Listed(), Template(), Bundle())

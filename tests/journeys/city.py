@@ -153,7 +153,7 @@ class City:
 
     # People and companies
 
-    def register(self, person: Person, department: str = DEPARTMENT, hall: str = HALL) -> None:
+    def register(self, person: Person, department: str = DEPARTMENT, hall: str = HALL, level: int = CHECKED) -> None:
         """Open an account with which the person signs in. Its phone number and email address are confirmed."""
 
         def confirm(tx: Transaction, subject: str) -> None:
@@ -161,11 +161,11 @@ class City:
             confirmed = Particulars(id_number=id_number, phone=f"+86{person.phone}", email=person.email)
             identifiers.save(tx.session, tx.keys.vault, subject, confirmed, confirmed_at=tx.now)
             if person.is_verified:
-                identifiers.raise_level(tx.session, subject, CHECKED, REGISTRY, None, tx.now)
+                identifiers.raise_level(tx.session, subject, level, REGISTRY, None, tx.now)
 
         workplace: dict[str, Any] = {}
         if person.role:
-            workplace = {"roles": (person.role,), "department": department, "hall": hall}
+            workplace = {"roles": tuple(person.role.split()), "department": department, "hall": hall}
         account = Account("", person.username, person.name, **workplace)
         stated = Particulars(id_number=person.id_number)
         call = self.call(datetime.now(UTC))
@@ -242,6 +242,14 @@ class City:
         if self.officer not in self._desks:
             browser.open("/login/start?next=/department/letters")
             self._desks.add(self.officer)
+        return browser
+
+    @cached_property
+    def editor(self) -> Browser:
+        editor = Person.new(role="officer editor")
+        self.register(editor)
+        browser = self.browser(editor)
+        browser.open("/login/start?next=/department/offers")
         return browser
 
     @cached_property

@@ -17,6 +17,7 @@ from tests.journeys.catalogue import ABSENCE, ID_CARD
 from tests.journeys.channels import COUNTER, WEB, Pages
 from tests.journeys.city import TOWNSHIP, City
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
+from tests.journeys.offer_lists import AMOUNT
 from tests.support.checks.sent_mails import mails
 
 WARNINGS = {"unverified": "未实名核验", "stated": "未.{0,4}核[实验]", "deregistered": "注销"}
@@ -151,6 +152,30 @@ def only_what_is_proved_is_approved_at_once(journey: Journey) -> None:
     if is_proved and journey.filer.person.can_sign_in:
         events = [entry["event"] for entry in _inbox(journey, journey.filer) if entry["event"].startswith("case.")]
         journey.record("reached.once", events == ["case.approved"], events)
+
+
+@after("arrive", "file", is_eventual=True)
+def an_offer_is_shown_to_the_proved_until_a_case_has_it(journey: Journey) -> None:
+    combination = journey.combination
+    if not combination.service.is_listed:
+        return
+    if journey.step == "file":
+        page = journey.city.desk.open(f"/cases/{journey.number}")
+        journey.record("identity.listed", AMOUNT in page.text, page)
+    if combination.channel.name == "partner":
+        return
+    agent = journey.filer
+    pages = combination.channel.pages(agent)
+    browser = pages.browser(journey, agent)
+    is_waiting = combination.is_approved_at_once and journey.step == "arrive"
+    if pages.name != "kiosk":
+        home = browser.open(pages.base + "/")
+        journey.record("tasks.offer", bool(home.find_form(f"{pages.base}/offers")) == is_waiting, home)
+    page = browser.open(f"{pages.base}/offers")
+    journey.record("leak.offer", (AMOUNT in page.text) == is_waiting, page)
+    if agent.person.can_sign_in:
+        events = [entry["event"] for entry in journey.city.own_api(agent.person).read("/inbox")["items"]]
+        journey.record("reached.offer", events.count("offer.made") == int(combination.is_approved_at_once), events)
 
 
 # 2. Access: the entitled can list and open the case and its parts, and nobody else can do either.

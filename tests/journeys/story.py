@@ -13,6 +13,7 @@ from tests.journeys.dimensions import Combination
 from tests.journeys.invariants import INVARIANTS, Invariant, check_what_is_left
 from tests.journeys.known_failures import list_unknown
 from tests.journeys.model import Journey
+from tests.journeys.offer_lists import offer
 from tests.support.servers.processes import wait_until
 
 PATIENCE_SECONDS = 60
@@ -101,6 +102,8 @@ def arrive(journey: Journey) -> None:
     combination.change.prepare(journey)
     journey.entitled = combination.applicant.arrive(journey)
     journey.filer = journey.entitled[0]
+    if service.is_listed:
+        offer(city, journey.item.code, journey.applicant)
 
 
 def _file(journey: Journey) -> None:

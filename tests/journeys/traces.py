@@ -5,11 +5,12 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 from tests.journeys.browser import Api
-from tests.journeys.catalogue import ID_CARD, INSPECTION
+from tests.journeys.catalogue import ID_CARD, INSPECTION, Listed
 from tests.journeys.channels import WEB
 from tests.journeys.city import City
 from tests.journeys.dimensions import Combination
 from tests.journeys.model import Agent, Company, Journey, Person
+from tests.journeys.offer_lists import offer
 from tests.journeys.story import arrive
 from tests.support.factories.sample_files import picture
 
@@ -80,6 +81,8 @@ def leave_traces(city: City, journey_id: str) -> Journey:
         _begin_draft(journey, city.api(membership))
         _act_for_relative(journey)
         _use_account(journey, decided)
+    else:
+        offer(city, Listed().publish(city).code, filer.person)
     return journey
 
 

@@ -4,3 +4,4 @@ writes workbooks."""
 from __future__ import annotations
 
 TEXT, LONG, COUNT, NUMBER, SHARE, DAY, TIME = "text", "long", "count", "number", "share", "day", "time"
+AMOUNT = "amount"

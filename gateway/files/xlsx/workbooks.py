@@ -16,11 +16,15 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
 from gateway.files import temp_dirs
-from gateway.files.xlsx.cell_types import DAY, SHARE, TIME
+from gateway.files.xlsx.cell_types import AMOUNT, DAY, SHARE, TIME
 
 
 class Share(float):
     """A part of a whole, such as 0.25. The workbook shows it as a percentage."""
+
+
+class Amount(float):
+    """A sum of money. The workbook shows at least two decimals."""
 
 
 Cell = str | int | float | date | datetime | None
@@ -135,4 +139,6 @@ def _sent(cell: Cell) -> Any:
         return [TIME, cell.toordinal() - _BEFORE_THE_FIRST_DAY + round(seconds) / _SECONDS_PER_DAY]
     if isinstance(cell, date):
         return [DAY, cell.toordinal() - _BEFORE_THE_FIRST_DAY]
+    if isinstance(cell, Amount):
+        return [AMOUNT, cell]
     return [SHARE, cell] if isinstance(cell, Share) else cell

@@ -20,7 +20,7 @@ from typing import IO, Any, Final
 import xlsxwriter
 from xlsxwriter.format import Format
 
-from gateway.files.xlsx.cell_types import COUNT, DAY, LONG, NUMBER, SHARE, TEXT, TIME
+from gateway.files.xlsx.cell_types import AMOUNT, COUNT, DAY, LONG, NUMBER, SHARE, TEXT, TIME
 
 _FORMATS: Final[dict[str, dict[str, Any]]] = {
     # marked as text, so that a spreadsheet does not compute a cell that somebody has opened and closed again
@@ -28,11 +28,12 @@ _FORMATS: Final[dict[str, dict[str, Any]]] = {
     LONG: {"num_format": "@", "text_wrap": True},
     COUNT: {"num_format": "#,##0"},
     NUMBER: {"num_format": "#,##0.0"},
+    AMOUNT: {"num_format": "#,##0.00####"},
     SHARE: {"num_format": "0.0%"},
     DAY: {"num_format": "yyyy-mm-dd", "align": "left"},
     TIME: {"num_format": "yyyy-mm-dd hh:mm", "align": "left"},
 }
-_WIDTHS: Final = {COUNT: 8, NUMBER: 8, SHARE: 8, DAY: 11, TIME: 16}
+_WIDTHS: Final = {AMOUNT: 14, COUNT: 8, NUMBER: 8, SHARE: 8, DAY: 11, TIME: 16}
 _MAX_COLUMN_WIDTH: Final = 50
 """The width of the widest column, in digits. A longer text has several lines."""
 
@@ -104,8 +105,10 @@ class _Sheet:
 
     def finish(self) -> None:
         sheet = self._sheet
+        # a sheet without rows is filled in by hand, and Excel would round the ID numbers
+        typed = None if self._last else self._formats[TEXT]
         for column, width in enumerate(self._widths):
-            sheet.set_column(column, column, min(width, _MAX_COLUMN_WIDTH) + _MARGIN)
+            sheet.set_column(column, column, min(width, _MAX_COLUMN_WIDTH) + _MARGIN, typed)
         sheet.freeze_panes(1, 0)
         sheet.autofilter(0, 0, self._last, len(self._widths) - 1)
         # otherwise each case number would have a green corner

@@ -47,6 +47,8 @@ def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iter
     item = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
     given = {name: value_of(field, posted.getlist(f"{_PREFIX}{name}")) for name, field in fields.items()}
     if SENT not in posted:
+        if offer := file.get("list_offer"):
+            given |= offer["granted"]
         given |= file.get("granted_before") or {}
     application = None
     if any("x-computed" in field for field in fields.values()):

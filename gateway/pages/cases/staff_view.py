@@ -106,6 +106,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     shown_elsewhere = (begins_with, *hidden, *(["release"] if system else []))
     return {
         "history": file["history"],
+        "list_offer": file.get("list_offer"),
         "filed_by": file.get("filed_by"),
         "company": filed_by.find_company(file),
         "company_warnings": filed_by.list_company_warnings(file, page.translate),

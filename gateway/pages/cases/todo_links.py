@@ -20,7 +20,7 @@ def one_for_each_case(waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
     certificate that is about to expire is rather renewed than collected."""
     kept: dict[str, dict[str, Any]] = {}
     for each in waiting:
-        key = each.get("number") or each["draft"]
+        key = each.get("number") or each.get("draft") or f"{each['applicant']} {each['item']}"
         if key not in kept or each["kind"] == "renew":
             kept[key] = each
         elif each["kind"] == QUESTION:
@@ -51,6 +51,8 @@ def _page_of(each: dict[str, Any]) -> str:
             return f"/cases/{each['number']}#evidence"
         case "fetch":
             return f"/cases/{each['number']}" + ("/result" if "download" in each["ways"] else "")
+        case "offer":
+            return "/offers"
         case "draft":
             return f"/drafts/{each['draft']}"
         case _:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import re
+from contextlib import suppress
 from typing import Any, Final
 
 from fastapi import APIRouter
@@ -18,8 +19,9 @@ from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
-from gateway.rpc.calls import InternalError
+from gateway.rpc.calls import InternalError, UnknownMethod
 from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 
@@ -81,8 +83,19 @@ async def _suggested_services(page: Page) -> list[dict[str, Any]]:
     return list((await page.items.offered_at(channel, district))["popular"])
 
 
+async def _load_todos(page: Page, filters: SearchFilters | None) -> list[dict[str, Any]]:
+    """Offers on older lists are found by the person's facts. If a search or their companies need the page's other call,
+    the menu's link finds them."""
+    has_spare_call = not page.signed_in.memberships and not (filters and filters.is_search)
+    if has_spare_call and (account := await account_of(page.rpc, page.actor)):
+        # Version skew with 0.5: its `cases` does not know the parameter.
+        with suppress(UnknownMethod):
+            return await page.call(cases.get_counter, account)
+    return await page.call(cases.get_counter)
+
+
 async def _show(page: Page, filters: SearchFilters | None = None, *, status: int = 200, error: str = "") -> Response:
-    todos = await page.call(cases.get_counter)
+    todos = await _load_todos(page, filters)
     district = page.district.code
     found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
     services = found["items"] if found else await _suggested_services(page)

@@ -39,7 +39,7 @@ async def show_row_import(page: ThisPage, draft: str, group: str) -> Response:
 
 @router.post("/{draft:code}/rows/{group:key}")
 async def import_rows(page: ThisPage, draft: str, group: str) -> Response:
-    posted, content = await _read_form(page)
+    posted, content = await read_form_with_file(page, MAX_BYTES)
     opened = await open_draft(page, draft)
     question = _require_group(opened, group)
     try:
@@ -61,7 +61,7 @@ def _require_group(opened: DraftContext, name: str) -> Question:
     raise NotFound("questions", name)
 
 
-async def _read_form(page: Page) -> tuple[FormData, bytes]:
+async def read_form_with_file(page: Page, max_bytes: int) -> tuple[FormData, bytes]:
     _ = page.signed_in
     if not page.request.headers.get("content-type", "").startswith("multipart/"):
         return await page.form(), b""
@@ -70,7 +70,7 @@ async def _read_form(page: Page) -> tuple[FormData, bytes]:
     if await form.next_file():
         # browsers show the response only when they have sent everything
         async for piece in form.pieces():
-            if len(content) <= MAX_BYTES:
+            if len(content) <= max_bytes:
                 content += piece
     await form.read_rest()
     require_same_opener(page, form)

@@ -46,7 +46,7 @@ def read_rows(group: Question, sheets: list[Sheet]) -> list[dict[str, Any]]:
     if lines and _TOTAL.fullmatch(next(filter(None, map(_fold, lines[-1])), "")):
         lines = lines[:-1]
     rows = (
-        {column.name: _read_cell(column, line[index]) for index, column in columns.items() if index < len(line)}
+        {column.name: read_cell(column, line[index]) for index, column in columns.items() if index < len(line)}
         for line in lines
     )
     return [row for row in rows if any(value is not None for value in row.values())]
@@ -74,7 +74,7 @@ def _list_spellings(column: Question) -> list[str]:
     return [_fold(title + unit) for title in column.title.values() for unit in ("", *units)]
 
 
-def _read_cell(column: Question, text: str) -> Any:
+def read_cell(column: Question, text: str) -> Any:
     labels = column.schema.get("x-labels", {})
     codes = {_fold(label): code for code, translations in labels.items() for label in translations.values()}
     if column.schema.get("type") == "boolean":

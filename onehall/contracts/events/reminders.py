@@ -64,6 +64,24 @@ class ApplyNow(Event):
 
 
 @dataclass(frozen=True, slots=True)
+class OfferMade(Event):
+    """A department has listed somebody as entitled to a service. They only need to confirm."""
+
+    type = "offer.made"
+    source = "cases"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    item: str
+    applicant: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice
+
+
+@dataclass(frozen=True, slots=True)
 class ApplicantJoined(CaseNotice):
     """The case was filed for the account `former`, and now belongs to `applicant`. One person has both accounts."""
 

@@ -9,6 +9,7 @@ from typing import Any
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     NEGATIVE,
+    NOT_LISTED,
     NOT_PASSED,
     NOT_RECORDED,
     OTHER_PERSON,
@@ -23,6 +24,7 @@ from onehall.contracts.approval_warnings import (
 )
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.casework.offer_views import lacks_offer
 from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
@@ -70,6 +72,8 @@ def require_confirmed(
         warnings.insert(0, NOT_PASSED)
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
+    if lacks_offer(tx, change.case, item):
+        warnings.append(NOT_LISTED)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats

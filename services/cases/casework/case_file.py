@@ -23,7 +23,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from onehall.contracts.responses.form_versions import AnswerChangeList
-from services.cases.casework import joint_case_file
+from services.cases.casework import joint_case_file, offer_views
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of
 from services.cases.casework.consultations import queries as consultations
@@ -420,6 +420,7 @@ def _for_staff(
         "referral_reasons": (case.referral_reasons or "").split(),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),
+        "list_offer": offer_views.describe_for_staff(tx, case, item),
         "decisions": [
             name
             for name in one_step_decision_path.DECISIONS

@@ -6,11 +6,14 @@ from services.cases.core.base import rpc_in_transaction
 from services.cases.item_editing import commands, new_items, queries, upload
 from services.cases.item_editing.importing.service import ImportingEntrypoints
 from services.cases.item_editing.linking.service import LinkingEntrypoints
+from services.cases.item_editing.offer_lists.service import OfferListEntrypoints
 from services.cases.item_editing.opening.service import OpeningEntrypoints
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
 
 
-class ItemEditingEntrypoints(ImportingEntrypoints, ItemReviewEntrypoints, LinkingEntrypoints, OpeningEntrypoints):
+class ItemEditingEntrypoints(
+    ImportingEntrypoints, ItemReviewEntrypoints, LinkingEntrypoints, OfferListEntrypoints, OpeningEntrypoints
+):
     get_new_item_choices = rpc_in_transaction(new_items.get_choices)
     begin_item_draft = rpc_in_transaction(new_items.begin_draft)
     get_item_draft = rpc_in_transaction(queries.get_draft)

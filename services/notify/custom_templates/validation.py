@@ -22,7 +22,7 @@ from services.notify.preferences.topics import (
     OF_APPOINTMENTS,
     YOUR_TURN,
 )
-from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, CaseState, Topic, render
+from services.notify.rendering import APPLY_NOW, ENVIRONMENT, OFFER_MADE, RATE, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
 MAX_BODY: Final = 5_000
@@ -73,7 +73,7 @@ def fields_of(event: str) -> tuple[str, ...]:
         return (*OF_A_DRAFT, "hall", "starts_at")
     if event == ITEM_WITHDRAWN:
         return (*OF_A_DRAFT, "successor")
-    if event.startswith(("draft.", "work.item-")) or event in (APPLY_NOW, COMPANY_STATED):
+    if event.startswith(("draft.", "work.item-")) or event in (APPLY_NOW, OFFER_MADE, COMPANY_STATED):
         return OF_A_DRAFT
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
     if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:

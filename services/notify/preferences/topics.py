@@ -104,8 +104,8 @@ REMINDERS: Final = {
     "reminder.certificate-ending": ACTION,
 }
 
-OF_ITEMS: Final = {"reminder.apply-now": ACTION}
-"""Events about a service item, for people who have asked to be notified about it. There need not be an application."""
+OF_ITEMS: Final = {"reminder.apply-now": ACTION, "offer.made": ACTION}
+"""Events about a service item, for people who wait for it or are listed for it. There need not be an application."""
 
 YOUR_TURN: Final = ("ticket.near", "ticket.called")
 """The texts for somebody who waits in a hall. They go by push and WeChat only, and expire after `TURN_LIFETIME`."""

@@ -535,6 +535,13 @@ events:
 
       We have already filled in what we know about you. With your documents ready, it takes a few minutes.
 
+  offer.made:
+    subject: "Please confirm your offer: {{ item }}"
+    body: |
+      You are on the list for "{{ item }}", so you need not apply. Sign in to see the details and the last day, and confirm. You can also bring your ID to any counter.
+
+      This is free. We never ask for your bank password or for a payment.
+
   draft.expiring:
     subject: "Your draft will be deleted in three days: {{ item }}"
     body: |

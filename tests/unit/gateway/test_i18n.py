@@ -74,6 +74,7 @@ KEY_PREFIXES = (
     *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
     *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",
+    *("offer-column.", "offer-list-status.", "offer-obstacle.", "offer-state."),
     "queue.fault-",
     "queue.state-",
     "lines.field-",

@@ -28,6 +28,7 @@ TASKS_WITHOUT_A_COURSE = {
     "supply": "it is listed, notified and handed in by the same code as a correction",
     "step": "it is listed by the same code as a question, and no guide of the invented city has one",
     "evidence": "it needs a source that answers, and the invented city has none",
+    "offer": "it comes before the filing, and the service `listed` has it",
     "draft": "it comes before the filing, with which a journey begins",
 }
 

@@ -460,6 +460,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "「{name}」既不要求申請人提交，也無法調取。請刪除 source，或者寫 source: department 和 keys",
         "“{name}” is neither asked of the applicant nor fetched. Remove source, or write source: department with keys",
     ),
+    "part-listed": (
+        "{part} 按名单办理，不能加入一件事。请把它从一件事中删除，或者不再按名单办理",
+        "{part} 按名單辦理，不能加入一件事。請把它從一件事中刪除，或者不再按名單辦理",
+        "{part} is offered from a list, so it cannot be a part. Remove it from the bundle, or switch its lists off",
+    ),
     "part-unknown": (
         "{part} 不是本目录中可以申报的事项",
         "{part} 不是本目錄中可以申報的事項",

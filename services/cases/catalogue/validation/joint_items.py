@@ -40,6 +40,8 @@ def _errors_of_one(joint: Description, items: Mapping[str, Description]) -> Iter
         item = items.get(part.item)
         if item is None or not item["online"] or "parts" in item:
             found.append(_error(joint, f"$.parts[{index}].item", "part-unknown", part=part.item))
+        elif item.get("automatic", {}).get("listed"):
+            found.append(_error(joint, f"$.parts[{index}].item", "part-listed", part=part.item))
         else:
             found += _errors_of_mapping(joint, index, part, item)
     found += _errors_of_documents(joint, parts, items)

@@ -157,6 +157,9 @@ _OF_CASE = text(
 )
 _ALL_OF_CASE = text(f"SELECT {_COLUMNS}, content FROM results WHERE number = :number ORDER BY serial")  # noqa: S608
 _BY_ID = text(f"SELECT {_COLUMNS}, content FROM results WHERE id = ANY (CAST(:ids AS uuid[]))")  # noqa: S608
+_OF_CASES = text(
+    f"SELECT {_COLUMNS}, content FROM results WHERE number = ANY (CAST(:numbers AS text[])) ORDER BY serial, id"  # noqa: S608
+)
 _HELD = text(
     f"""
     SELECT {_COLUMNS}, content FROM results
@@ -349,6 +352,11 @@ def load_newest(session: Session, cipher: DataCipher, number: str) -> tuple[Resu
 def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[tuple[Result, Content]]:
     """List the results of all decisions on the case, the first one first."""
     return [_from_row(row, cipher) for row in session.execute(_ALL_OF_CASE, {"number": number})]
+
+
+def load_newest_contents(session: Session, cipher: DataCipher, numbers: Sequence[str]) -> dict[str, Content]:
+    found = (_from_row(row, cipher) for row in session.execute(_OF_CASES, {"numbers": list(numbers)}))
+    return {result.number: content for result, content in found}
 
 
 def load_by_id(session: Session, cipher: DataCipher, ids: Sequence[str]) -> dict[str, tuple[Result, Content]]:

@@ -142,6 +142,15 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
     return [field for field in fields if field["name"] not in in_labels]
 
 
+def describe_values(schemas: dict[str, Any], values: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Describe the values that have a schema as a result would state them."""
+    return [
+        _field(name, schema, values[name], identity_document_labels.labels_of(name, schemas, values))
+        for name, schema in schemas.items()
+        if name in values
+    ]
+
+
 def _field(name: str, schema: Mapping[str, Any], value: Any, labels: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "name": name,

@@ -33,6 +33,7 @@ from services.cases.filing.drafts import evidence, member_answers, offers, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.existing_applications import list_existing
+from services.cases.filing.drafts.for_offer import add_offer
 from services.cases.filing.drafts.left_over import list_earlier_answers
 from services.cases.filing.drafts.views import draft_view, listed_view, named_in
 from services.cases.filing.eligibility.views import unmet_conditions_in
@@ -89,7 +90,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "draft": draft_view(draft, tx),
         "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
-        "item": described(description | where | ({"fetched": fetched} if fetched else {})),
+        "item": described(add_offer(tx, description) | where | ({"fetched": fetched} if fetched else {})),
         "documents": offers.add_offers(tx, draft, documents),
         "faults": [
             *validation.errors_in(licence_choices.add_default(tx.actor, item, answers), item.validator),

@@ -16,6 +16,7 @@ from services.cases.filing.drafts import (
     device_handover,
     evidence,
     for_licence,
+    for_offer,
     licence_changes,
     offers,
     prefill_invalidation,
@@ -105,6 +106,8 @@ class DraftEntrypoints(CasesBase):
     renew_certificate = rpc_in_transaction(renewal.renew_certificate)
     get_licence_choices = rpc_in_transaction(licence_choices.get_licence_choices)
     begin_for_licence = rpc_in_transaction(for_licence.begin_for_licence)
+    get_offers = rpc_in_transaction(for_offer.get_offers)
+    begin_for_offer = rpc_in_transaction(for_offer.begin_for_offer)
     hand_over_draft = rpc_in_transaction(device_handover.offer)
     get_handover = rpc_in_transaction(device_handover.peek)
     take_over_draft = rpc_in_transaction(device_handover.take)

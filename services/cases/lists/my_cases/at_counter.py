@@ -2,21 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from onehall.contracts.collection import NOTHING_TO_COLLECT
+from onehall.contracts.responses.offers import OFFER
 from onehall.contracts.responses.tasks import QUESTION, STEP
 from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as case_store
 from services.cases.core.duplicate_claims.queries import find_repeated
+from services.cases.core.offers.matching import match_offers
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.lists.my_cases import store
-from services.cases.lists.my_cases.queries import begun, limits_of, whose_of
+from services.cases.lists.my_cases.queries import limits_of, list_offers_and_drafts, whose_of
 from services.cases.lists.my_cases.store import Row
 from services.cases.rules.workflow import permissions, roles, states
 from services.cases.rules.workflow.case import Case
@@ -38,12 +40,12 @@ ANSWER: Final = "answer"
 WAIT: Final = "wait"
 GO_ON: Final = "draft"
 
-_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, GO_ON, WAIT)
+_ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, OFFER, GO_ON, WAIT)
 
 MAX_UNDER_WAY: Final = 20
 
 
-def get_counter(tx: Transaction) -> list[dict[str, Any]]:
+def get_counter(tx: Transaction, account: Mapping[str, Any] | None = None) -> list[dict[str, Any]]:
     """Return the person's cases and drafts with the next step for each: `{"next", "item", "item_name", "on", …}`.
 
     Steps that can be finished at once come first. In each entry:
@@ -55,17 +57,21 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     - `step` names a step of the person that the clerk can confirm for them, in the version `sequence` of the case.
     - `repeats` are other cases with the same answers, if the next step is to accept the case.
 
+    With the person's `account`, offers are also found on lists that are older than it.
+
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
     """
     clerk = roles.clerk_at(tx.actor)
+    match_offers(tx, account)
     found = store.read_by_state(tx.session, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY), tx.catalogue.named_by, 0)
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)
+    unfiled = list_offers_and_drafts(tx, whose_of(tx.actor), found)
     entries = [
         *_results(here, found["ready"]),
         *_awaited(here, found["awaited"]),
         *_under_way(here, found["under_way"]),
-        *({**each, "next": GO_ON} for each in begun(tx, found) if not each.get("is_withdrawn")),
+        *({**todo, "next": todo["kind"]} for todo in unfiled if not todo.get("is_withdrawn")),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
     return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))

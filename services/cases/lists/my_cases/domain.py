@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
+from onehall.contracts.responses.offers import OFFER
 from onehall.contracts.responses.tasks import CORRECT, QUESTION, STEP, SUPPLY
 
 EVIDENCE: Final = "evidence"
@@ -22,7 +23,7 @@ RENEW: Final = "renew"
 DRAFT: Final = "draft"
 """A form was begun and not submitted."""
 
-_RANKS: Final = ((CORRECT, SUPPLY, STEP, QUESTION), (EVIDENCE,), (FETCH,), (RENEW, DRAFT))
+_RANKS: Final = ((CORRECT, SUPPLY, STEP, QUESTION), (EVIDENCE, OFFER), (FETCH,), (RENEW, DRAFT))
 """The order of things that wait for a person: first what an office waits for, then what is ready, and last what expires
 by itself."""
 KINDS: Final = tuple(kind for kinds in _RANKS for kind in kinds)

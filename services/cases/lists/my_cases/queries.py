@@ -61,6 +61,8 @@ def get_overview(
         "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
         "offers": _offers(tx, age, found, district or "") if _is_oneself(tx.actor) else [],
     }
+    if found["running"]:
+        overview["has_offer_lists"] = True
     if companies:
         overview["companies"] = todos.load_company_tasks(tx, companies, MAX_OF_COMPANIES)
     return overview
@@ -138,10 +140,23 @@ def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
 
     `on` in each entry is the last day, or for a result the day on which it was issued.
     """
-    waiting = [*todos.describe_tasks(tx, found["awaited"]), *_unseen(tx, found), *_ready(tx, found), *begun(tx, found)]
+    waiting = [*todos.describe_tasks(tx, found["awaited"]), *_unseen(tx, found), *_ready(tx, found)]
+    waiting += list_offers_and_drafts(tx, whose, found)
     if whose.mandate is None:
         waiting += _ending(tx, found)
     return domain.in_order(waiting)
+
+
+def list_offers_and_drafts(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
+    """An offer leads to the newest draft of its service, so that draft is not listed again."""
+    offers = todos.describe_offers(tx, found["listed"], [whose])
+    offered = {offer["item"] for offer in offers}
+    drafts = []
+    for draft in begun(tx, found):
+        if draft["item"] not in offered:
+            drafts.append(draft)
+        offered.discard(draft["item"])
+    return [*offers, *drafts]
 
 
 def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:

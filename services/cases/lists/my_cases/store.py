@@ -16,6 +16,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import SCOPES, Scope, in_scope, in_scopes, scopes_values
 from services.cases.core.beneficiary_name import named
+from services.cases.core.offers.store import RUNNING_LIST, select_waiting
 from services.cases.filing.drafts.store import FILED_AS
 from services.cases.lists.my_cases.domain import LastApplication
 from services.cases.rules.workflow.case import Case
@@ -102,8 +103,17 @@ def _combine(name: str, **parts: str) -> Prepared:
     return Prepared(name, "SELECT " + ", ".join(rows))
 
 
-_WAITING: Final = {"awaited": _AWAITED, "ready": _READY, "begun": _BEGUN, "unseen": _UNSEEN, "ending": _ENDING}
-_OVERVIEW: Final = _combine("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
+_WAITING: Final = {
+    "awaited": _AWAITED,
+    "ready": _READY,
+    "begun": _BEGUN,
+    "unseen": _UNSEEN,
+    "ending": _ENDING,
+    "listed": select_waiting(":applicant"),
+}
+_OVERVIEW: Final = _combine(
+    "overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF, running=RUNNING_LIST
+)
 _BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
 
 _HAS_UNSEEN: Final = (
@@ -120,6 +130,7 @@ _COMPANY_TASKS: Final = _combine(
         SELECT {_OF_CASE}, NULL AS named, {_HAS_UNSEEN} AS has_unseen FROM {_OF_COMPANIES}
         ORDER BY c.answer_by, c.number LIMIT :limit
     """,  # noqa: S608
+    listed=select_waiting("ANY (:companies)"),
     counts=f"SELECT c.applicant, count(*) AS cases FROM {_OF_COMPANIES} GROUP BY c.applicant",  # noqa: S608
 )
 
@@ -161,11 +172,11 @@ def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str,
     return _read(_BY_STATE, session, whose, limits, named_by=named_by, max_done=max_done)
 
 
-def read_company_tasks(session: Session, scopes: Sequence[Scope], limit: int) -> Row:
+def read_company_tasks(session: Session, scopes: Sequence[Scope], limit: int, today: date) -> Row:
     """Return the most urgent cases in which an office waits for one of these companies (`awaited`), and how many such
     cases each has (`counts`)."""
     values = {**scopes_values(scopes), "companies": [scope.applicant for scope in scopes], "limit": limit}
-    return dict(_COMPANY_TASKS.execute(session, values).one()._mapping)
+    return dict(_COMPANY_TASKS.execute(session, values | {"today": today}).one()._mapping)
 
 
 def _read(statement: Prepared, session: Session, whose: Scope, limits: Limits, **more: Any) -> Row:

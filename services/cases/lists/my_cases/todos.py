@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
+from chassis.domain.working_days import day_of
 from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.offers import OFFER
 from onehall.contracts.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
 from services.cases.casework.progress import store as progress
 from services.cases.casework.progress.views import missing_names
 from services.cases.core.authorization_sql import Scope
+from services.cases.core.offers.domain import can_see
+from services.cases.core.offers.matching import takes_lists
 from services.cases.core.transaction import Transaction
 from services.cases.lists.my_cases import domain, store
 from services.cases.lists.my_cases.store import Row
@@ -37,6 +42,20 @@ def describe_tasks(tx: Transaction, rows: Sequence[Row]) -> list[dict[str, Any]]
     return todos
 
 
+def describe_offers(tx: Transaction, rows: Sequence[Row], scopes: Sequence[Scope]) -> list[dict[str, Any]]:
+    """Return a to-do for each service that a department's list offers to one of these applicants."""
+    if not can_see(tx.actor):
+        return []
+    mandates = {scope.applicant: scope.mandate for scope in scopes}
+    todos = []
+    for row in rows:
+        mandate = mandates[row["account"]]
+        if takes_lists(tx.catalogue, row["item"]) and (mandate is None or mandate.covers(row["item"])):
+            about = {"number": None, "named": None, "applicant": row["account"], "item": row["item"]}
+            todos.append(_describe(tx, about, OFFER, row["last_day"]))
+    return todos
+
+
 def load_company_tasks(tx: Transaction, companies: Sequence[MemberScope], limit: int) -> CompanyTasks:
     """Return what waits for the person's companies, with the to-dos of at most `limit` cases.
 
@@ -46,10 +65,15 @@ def load_company_tasks(tx: Transaction, companies: Sequence[MemberScope], limit:
     is_own_page = tx.actor.client in OWN_CLIENTS and not roles.is_api_client(tx.actor)
     if not is_own_page or not all(is_company(member["company"]) for member in companies):
         raise NotPermitted("get_company_tasks")
-    found = store.read_company_tasks(tx.session, [_to_scope(member) for member in companies], limit)
+    scopes = [_to_scope(member) for member in companies]
+    found = store.read_company_tasks(tx.session, scopes, limit, day_of(tx.now))
     todos = describe_tasks(tx, found["awaited"])
     todos += [_describe(tx, row, domain.EVIDENCE, None) for row in found["awaited"] if row["has_unseen"]]
-    return {"waiting": domain.in_order(todos), "counts": {row["applicant"]: row["cases"] for row in found["counts"]}}
+    offers = describe_offers(tx, found["listed"], scopes)
+    counts = Counter({row["applicant"]: row["cases"] for row in found["counts"]})
+    counts.update(offer["applicant"] for offer in offers)
+    todos += domain.in_order(offers)[: limit - len(found["awaited"])]
+    return {"waiting": domain.in_order(todos), "counts": dict(counts)}
 
 
 def get_task_counts(tx: Transaction, companies: Sequence[MemberScope]) -> dict[str, int]:

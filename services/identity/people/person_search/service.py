@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from services.identity.core.base import IdentityBase, rpc_with_call
-from services.identity.people.person_search import commands
+from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
+from services.identity.people.person_search import commands, listed_accounts
 
 
 class PersonSearchEntrypoints(IdentityBase):
     find_applicants = rpc_with_call(commands.find_applicants)
     find_companies = rpc_with_call(commands.find_companies)
+    get_listed_accounts = rpc_in_transaction(listed_accounts.get_listed_accounts)

@@ -10,13 +10,15 @@ from datetime import timedelta
 import pytest
 
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.identity.authentication.counter_presence.commands import prove_by_id_number
+from services.identity.core.assurance import CHECKED, REGISTRY
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands as mandates
 from services.identity.people.account_recovery.store import find_person
 from services.identity.people.person_search.commands import find_applicants
+from services.identity.people.person_search.listed_accounts import get_listed_accounts
 from services.identity.people.persons import assurance_levels, personal_data_export
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
@@ -156,3 +158,18 @@ def test_a_mandate_reaches_who_is_named_by_a_document(driver):
         given = mandates.grant(tx, as_on_card, item="elderly-card", number=None, until=until)
         assert given["name"] == f"H*****{permit[-3:]}"
         mandates.accept(driver.tx(session, person(agent)), given["id"])
+
+
+def test_a_departments_list_finds_only_accounts_with_its_name_at_level_3(driver):
+    seen = driver.register()
+    passport, _ = new_document("passport")
+    raise_at_counter(driver, seen, passport)
+    matched = driver.register()
+    number = new_id_number()
+    with driver.as_call(replace(OFFICER, roles=("officer", "editor"))).transaction() as tx:
+        store.save(tx.session, driver.vault, matched.subject, Particulars(id_number=number), confirmed_at=tx.now)
+        store.raise_level(tx.session, matched.subject, CHECKED, REGISTRY, None, tx.now)
+        assert get_listed_accounts(tx, [[passport, seen.name], [number, matched.name]]) == {passport: seen.subject}
+        assert get_listed_accounts(tx, [[passport, "Somebody Else"]]) == {}
+    with pytest.raises(NotPermitted), driver.as_call(OFFICER).transaction() as tx:
+        get_listed_accounts(tx, [[passport, seen.name]])

@@ -1,0 +1,62 @@
+"""The workbook by which a department pays. Only its first sheet has what was granted, so nobody has to filter."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from starlette.responses import Response
+
+from gateway.certificates.template_context import answer_in_words
+from gateway.files.download_names import dated_attachment
+from gateway.files.xlsx import workbooks
+from gateway.i18n import Catalogue
+from gateway.pages.offers.sheet import title_with_unit
+from gateway.web.page import Page
+from onehall.contracts.responses.offers import ExportedRow, Field
+
+
+class Table:
+    """Collects rows, whose columns may differ because cases were filed under several versions of a form."""
+
+    def __init__(self, name: str, translate: Catalogue) -> None:
+        self._name = name
+        self._translate = translate
+        keys = (
+            "list-offer.line",
+            "list-offer.name",
+            "list-offer.number",
+            "list-offer.state",
+            "list-offer.case",
+            "list-offer.has-account",
+        )
+        self._headings = [translate(key) for key in keys]
+        self._columns: dict[tuple[str, str], int] = {}
+        self._rows: list[list[workbooks.Cell]] = []
+
+    def add(self, row: ExportedRow, fields: Sequence[Field]) -> None:
+        translate = self._translate
+        values = {self._find_column(field): self._to_cell(field) for field in fields}
+        state = translate.word("offer-state", row["state"])
+        if row["state"] == "granted" and not row["answers"]:
+            state = translate("list-offer.withheld")
+        has_account = translate("form.yes" if row["has_account"] else "form.no")
+        first: list[workbooks.Cell] = [row["line"], row["name"], row["number"], state, row["case"], has_account]
+        self._rows.append([*first, *map(values.get, range(len(self._columns)))])
+
+    def to_sheet(self) -> workbooks.Sheet:
+        return workbooks.Sheet([*self._headings, *(title for _, title in self._columns)], self._rows, self._name)
+
+    def _find_column(self, field: Field) -> int:
+        title = title_with_unit(self._translate.pick(field["title"]), self._translate.pick(field.get("unit")))
+        return self._columns.setdefault((field["name"], title), len(self._columns))
+
+    def _to_cell(self, field: Field) -> workbooks.Cell:
+        if field["format"] == "amount":
+            return workbooks.Amount(field["value"])
+        return answer_in_words(field | {"unit": None}, self._translate)
+
+
+async def send_workbook(page: Page, *sheets: workbooks.Sheet) -> Response:
+    name = dated_attachment("offers", page.request.app.state.zone, "xlsx")
+    headers = {"Cache-Control": "no-store", "Content-Disposition": name}
+    return Response(await workbooks.workbook(*sheets), media_type=workbooks.MEDIA_TYPE, headers=headers)

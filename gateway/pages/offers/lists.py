@@ -1,0 +1,108 @@
+"""The pages on which officers review, cancel and download their department's lists."""
+
+from __future__ import annotations
+
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Path, Query
+from starlette.responses import RedirectResponse, Response
+
+from gateway.pages.department.item_opening import PageNumber
+from gateway.pages.offers.export import Table, send_workbook
+from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
+from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import Page, ThisPage
+from onehall.contracts.errors import ActionNotAllowed, NotFound
+
+HERE: Final = "/department/offers"
+router = APIRouter(prefix=HERE)
+
+Line = Annotated[int, Path(ge=1, lt=10**9)]
+
+
+@router.get("")
+async def show_offer_lists(page: ThisPage, number: PageNumber = 1) -> Response:
+    return page.render("offers/lists.html", found=await page.call(cases.get_offer_lists, number), number=number)
+
+
+@router.get("/{offer_list:code}")
+async def show_offer_list(page: ThisPage, offer_list: str, line: Annotated[str, Query(max_length=9)] = "") -> Response:
+    return await _show(page, offer_list, int(line) if line.isdecimal() else 0)
+
+
+@router.post("/{offer_list:code}")
+async def approve_offer_list(page: ThisPage, offer_list: str) -> Response:
+    await page.form()
+    try:
+        await page.call(cases.approve_offer_list, offer_list, await account_of(page.rpc, page.actor))
+    except ActionNotAllowed as error:
+        return await _show(page, offer_list, obstacle=error.args[1])
+    return RedirectResponse(f"{HERE}/{offer_list}", 303)
+
+
+@router.get("/{offer_list:code}/cancel")
+async def ask_to_cancel_list(page: ThisPage, offer_list: str) -> Response:
+    found = await page.call(cases.get_offer_list, offer_list)
+    return _ask(page, offer_list, found["title"], page.translate("list-offer.cancel-list"))
+
+
+@router.post("/{offer_list:code}/cancel")
+async def cancel_offer_list(page: ThisPage, offer_list: str) -> Response:
+    if not is_confirmed(await page.form()):
+        return await ask_to_cancel_list(page, offer_list)
+    await page.call(cases.cancel_offer_list, offer_list)
+    return RedirectResponse(f"{HERE}/{offer_list}", 303)
+
+
+@router.get("/{offer_list:code}/cancel/{line:int}")
+async def ask_to_cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
+    rows = (await page.call(cases.get_offer_list, offer_list, line))["rows"]
+    if not rows or rows[0]["line"] != line:
+        raise NotFound("offer", str(line))
+    return _ask(page, offer_list, rows[0]["name"], page.translate("list-offer.cancel-line", line=line))
+
+
+@router.post("/{offer_list:code}/cancel/{line:int}")
+async def cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
+    if not is_confirmed(await page.form()):
+        return await ask_to_cancel_offer(page, offer_list, line)
+    try:
+        await page.call(cases.cancel_offer, offer_list, line)
+    except ActionNotAllowed as error:
+        return await _show(page, offer_list, line, error.args[1])
+    return RedirectResponse(f"{HERE}/{offer_list}?line={line}#rows", 303)
+
+
+@router.get("/{offer_list:code}/export.xlsx", dependencies=[MayBeSaved])
+async def export_offer_list(page: ThisPage, offer_list: str) -> Response:
+    granted = Table(page.translate.word("offer-state", "granted"), page.translate)
+    others = Table(page.translate("list-offer.not-granted"), page.translate)
+    line = 0
+    while rows := await page.call(cases.get_offer_export, offer_list, line):
+        for row in rows:
+            if row["state"] == "granted":
+                granted.add(row, [*row["granted"], *row["answers"]])
+            else:
+                others.add(row, row["listed"])
+        line = rows[-1]["line"] + 1
+    return await send_workbook(page, granted.to_sheet(), others.to_sheet())
+
+
+def _ask(page: Page, offer_list: str, about: str, action: str) -> Response:
+    question = Confirmation(
+        about=about,
+        title=action,
+        ends=[page.translate("list-offer.cancel-effect")],
+        button=action,
+        keep=page.translate("list-offer.keep"),
+        action_url=page.request.url.path,
+        page=f"{HERE}/{offer_list}",
+    )
+    return render_confirmation(page, question)
+
+
+async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "") -> Response:
+    found = await page.call(cases.get_offer_list, offer_list, line)
+    return page.render("offers/list.html", 409 if obstacle else 200, found=found, line=line, obstacle=obstacle)

@@ -1,0 +1,145 @@
+"""The page on which an editor uploads a list. All rows are checked before any is saved or looked up."""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import uuid
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from gateway.files.sheets import read_numbered_sheets
+from gateway.files.xlsx import workbooks
+from gateway.pages.filing.row_import import read_form_with_file
+from gateway.pages.offers.export import send_workbook
+from gateway.pages.offers.lists import HERE
+from gateway.pages.offers.sheet import MAX_LINES, ListReader, ListRefused, ReadList
+from gateway.problems import describe_error
+from gateway.rpc_methods import cases, identity
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import Page, ThisPage, text_in
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.responses.offers import BATCH_SIZE, MAX_ROWS, MAX_TITLE, ListedItem, NewList, SheetRow
+
+router = APIRouter(prefix=f"{HERE}/new")
+
+_MAX_MEGABYTES: Final = 20
+_MAX_BYTES: Final = _MAX_MEGABYTES * 2**20
+
+
+@router.get("/{code:code}")
+async def show_offer_upload(page: ThisPage, code: str) -> Response:
+    return _render(page, await page.call(cases.get_listed_item, code), FormData(), {})
+
+
+@router.get("/{code:code}/blank.xlsx", dependencies=[MayBeSaved])
+async def download_blank_list(page: ThisPage, code: str) -> Response:
+    headings = ListReader(await page.call(cases.get_listed_item, code), page.translate).headings
+    return await send_workbook(page, workbooks.Sheet(list(headings.values()), [], page.translate("list-offer.rows")))
+
+
+@router.post("/{code:code}")
+async def upload_offer_list(page: ThisPage, code: str) -> Response:
+    item = await page.call(cases.get_listed_item, code)
+    posted, content = await read_form_with_file(page, _MAX_BYTES)
+    reader = ListReader(item, page.translate)
+    try:
+        found = await _read(page, reader, content)
+        new = _describe_list(page, item, posted, content, len(found.rows))
+        errors = [*found.errors, *await _check(page, new, found.rows, reader.headings)]
+    except ListRefused as refusal:
+        return _render(page, item, posted, {"file": str(refusal)})
+    except InvalidInput as error:
+        faults = {fault["pointer"][1:]: describe_error(fault, page.translate) for fault in error.faults}
+        if "last_day" in faults:
+            faults["last_day"] = page.translate("list-offer.last-day-wrong")
+        return _render(page, item, posted, faults)
+    if errors:
+        return _render(
+            page, item, posted, {"file": page.translate("list-offer.refused", count=len(dict(errors)))}, errors
+        )
+    await _save(page, new, found.rows)
+    return RedirectResponse(f"{HERE}/{new['id']}", 303)
+
+
+async def _read(page: Page, reader: ListReader, content: bytes) -> ReadList:
+    sheets = await read_numbered_sheets(content, MAX_LINES, _MAX_BYTES) if content else []
+    if not sheets:
+        raise ListRefused(page.translate("list-offer.unreadable", size=_MAX_MEGABYTES))
+    return await asyncio.to_thread(reader.read, sheets)
+
+
+def _describe_list(page: Page, item: ListedItem, posted: FormData, content: bytes, row_count: int) -> NewList:
+    title = text_in(posted, "title")
+    last_day = text_in(posted, "last_day")
+    # idempotency: pressing the button twice saves one list
+    sent = (page.actor.subject, text_in(posted, "key"), item["code"], item["version"], title, last_day)
+    digest = hashlib.sha256(ascii(sent).encode() + content).hexdigest()
+    return {
+        "id": str(uuid.uuid5(uuid.NAMESPACE_OID, digest)),
+        "item": item["code"],
+        "item_version": item["version"],
+        "title": title,
+        "last_day": last_day,
+        "row_count": row_count,
+    }
+
+
+def _split(rows: list[SheetRow]) -> list[list[SheetRow]]:
+    return [rows[start : start + BATCH_SIZE] for start in range(0, len(rows), BATCH_SIZE)]
+
+
+async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mapping[str, str]) -> list[tuple[int, str]]:
+    translate = page.translate
+    errors = []
+    for batch in _split(rows):
+        for fault in await page.call(cases.get_offer_faults, new, batch):
+            line, column, *within = fault["pointer"].split("/")[2:]
+            # the reader has said more exactly what is wrong with a number
+            if column != "number":
+                label = headings.get(within[0], within[0]) if within else translate("list-offer.name")
+                errors.append((int(line), translate("form.fault", label=label, fault=describe_error(fault, translate))))
+    return errors
+
+
+async def _save(page: Page, new: NewList, rows: list[SheetRow]) -> None:
+    for batch in _split(rows):
+        people = [row for row in batch if not row["is_company"]]
+        accounts = await page.call(identity.get_listed_accounts, [[row["number"], row["name"]] for row in people])
+        for row in people:
+            row["account"] = accounts.get(row["number"])
+        await page.call(cases.save_offer_rows, new, batch)
+
+
+def _group(errors: Sequence[tuple[int, str]]) -> dict[str, list[list[int]]]:
+    """Map each error to its ranges of lines, because a wrong column fails 20,000 times."""
+    grouped: dict[str, list[list[int]]] = defaultdict(list)
+    for line, text in sorted(set(errors)):
+        ranges = grouped[text]
+        if ranges and ranges[-1][-1] == line - 1:
+            ranges[-1] = [ranges[-1][0], line]
+        else:
+            ranges.append([line])
+    return grouped
+
+
+def _render(
+    page: Page, item: ListedItem, posted: FormData, faults: dict[str, str], errors: Sequence[tuple[int, str]] = ()
+) -> Response:
+    return page.render(
+        "offers/upload.html",
+        422 if faults else 200,
+        listed=item,
+        headings=list(ListReader(item, page.translate).headings.values()),
+        typed=posted,
+        key=str(uuid.uuid4()),
+        faults=faults,
+        wrong_lines=_group(errors),
+        max_rows=MAX_ROWS,
+        max_title=MAX_TITLE,
+    )

@@ -1,0 +1,60 @@
+"""Describes offers for those who are listed, and for the officers who get their cases."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from onehall.contracts.responses.offers import CaseOffer, Field, OfferView
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import granted_in
+from services.cases.core.offers import domain, store
+from services.cases.core.offers.domain import Offer
+from services.cases.core.offers.matching import takes_lists
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results.views import describe_values
+from services.cases.rules.workflow.case import Case
+
+
+def describe_offer(tx: Transaction, offer: Offer) -> OfferView:
+    return {
+        "item": offer.item,
+        "item_name": tx.catalogue.name_of(offer.item),
+        "title": offer.title,
+        "last_day": offer.last_day.isoformat(),
+        "listed": describe_listed(tx, offer),
+    }
+
+
+def describe_listed(tx: Transaction, offer: Offer) -> list[Field]:
+    return describe_values(granted_in(tx.item(offer.item, offer.item_version).description), offer.entitlement.granted)
+
+
+def fit_to_item(tx: Transaction, offer: Offer, item: ServiceItem) -> dict[str, Any] | None:
+    listed = granted_in(tx.item(offer.item, offer.item_version).description)
+    return domain.fit_granted(offer.entitlement.granted, listed, granted_in(item.description))
+
+
+def describe_for_staff(tx: Transaction, case: Case, item: ServiceItem) -> CaseOffer | None:
+    offer = store.load_for_case(tx, case.number) if _is_listed(tx, item) else None
+    if offer is None:
+        return None
+    return {
+        **describe_offer(tx, offer),
+        "line": offer.line,
+        "name": offer.entitlement.name,
+        "number": offer.entitlement.number,
+        "is_cancelled": offer.is_cancelled,
+        "granted": fit_to_item(tx, offer, item) or {},
+    }
+
+
+def lacks_offer(tx: Transaction, case: Case, item: ServiceItem) -> bool:
+    """A case may have lost its row since the filing: it was cancelled, or used by another while this one was closed."""
+    if not _is_listed(tx, item):
+        return False
+    offer = store.load_for_case(tx, case.number)
+    return offer is None or offer.is_cancelled
+
+
+def _is_listed(tx: Transaction, item: ServiceItem) -> bool:
+    return bool(item.automatic and item.automatic.is_listed) or takes_lists(tx.catalogue, item.code)

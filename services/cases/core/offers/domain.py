@@ -1,0 +1,116 @@
+"""The rules of offers. The right follows the verified number and name; an account only says whom to show it to."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any, Final
+
+from onehall.contracts.actors import IN_PERSON, OWN_CLIENTS, Actor
+from onehall.contracts.responses.offers import ListStatus, OfferState
+
+_CARD_SEEN: Final = frozenset({"id-number", "counter"})
+_WORDING: Final = frozenset({"x-title", "x-hint", "examples"})
+
+
+@dataclass(frozen=True, slots=True)
+class OfferList:
+    """`totals` has the sum of each amount, without the rows that were cancelled one by one."""
+
+    id: str
+    item: str
+    item_version: int
+    title: str
+    last_day: date
+    status: ListStatus
+    row_count: int
+    totals: Mapping[str, str]
+    uploaded_by: str
+    uploaded_at: datetime
+    approved_by: str | None = None
+    approved_at: datetime | None = None
+    cancelled_by: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Entitlement:
+    """The encrypted content of a row. It is empty if its key was lost."""
+
+    name: str = ""
+    number: str = ""
+    is_company: bool = False
+    granted: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def key(self) -> str:
+        return make_key(self.number, is_company=self.is_company)
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    id: str
+    line: int
+    account: str | None
+    case: str | None
+    state: OfferState
+    is_cancelled: bool
+    item: str
+    item_version: int
+    title: str
+    last_day: date
+    entitlement: Entitlement
+
+
+def make_key(number: str, *, is_company: bool) -> str:
+    return f"offer\0{'company' if is_company else 'person'}\0{number}"
+
+
+def list_verified_keys(account: Mapping[str, Any] | None) -> list[str]:
+    """`account` is the response of `identity.get_known_facts`. For a company it has the handler's documents, which do
+    not count."""
+    if not account:
+        return []
+    if company := account.get("company"):
+        return [make_key(company["credit_code"], is_company=True)]
+    if not account.get("verification"):
+        return []
+    return [make_key(number, is_company=False) for _, number in account["documents"]]
+
+
+def is_entitled(entitlement: Entitlement, account: Mapping[str, Any] | None) -> bool:
+    """A company keeps its credit code when it is renamed, so its name is not compared."""
+    if not account or entitlement.key not in list_verified_keys(account):
+        return False
+    return entitlement.is_company or _letters(entitlement.name) == _letters(account["name"])
+
+
+def _letters(name: str) -> str:
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", name).casefold()))
+
+
+def can_see(actor: Actor) -> bool:
+    return actor.client in OWN_CLIENTS and is_checked_in_person(actor)
+
+
+def is_checked_in_person(actor: Actor) -> bool:
+    """A stranger who knows a name and a number can reach level 2, so only level 3 learns of an offer."""
+    if actor.acr < IN_PERSON:
+        return False
+    if actor.act is not None and actor.channel == "hall":
+        # every visit has level 3, also one that began with a code from a phone
+        return not _CARD_SEEN.isdisjoint(actor.checks)
+    return actor.is_company or not actor.is_for_another
+
+
+def fit_granted(granted: Mapping[str, Any], listed: Mapping[str, Any], now: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Return the values for an approval, or None if a field has changed between the schemas `listed` and `now`."""
+    for name in granted:
+        if name not in now or _without_wording(listed[name]) != _without_wording(now[name]):
+            return None
+    return {name: value for name, value in granted.items() if "x-computed" not in now[name]}
+
+
+def _without_wording(schema: Mapping[str, Any]) -> dict[str, Any]:
+    return {keyword: value for keyword, value in schema.items() if keyword not in _WORDING}

@@ -1,0 +1,71 @@
+"""The table `offer_lists`."""
+# ruff: noqa: S608 - the names are our own
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection
+from dataclasses import asdict, fields
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from services.cases.core.offers.domain import OfferList
+
+_NAMES: Final = [field.name for field in fields(OfferList)]
+_SELECT: Final = f"SELECT CAST(id AS text), {', '.join(_NAMES[1:])} FROM offer_lists"
+_LOAD: Final = text(f"{_SELECT} WHERE id = :id")
+_LOCK: Final = text(f"{_SELECT} WHERE id = :id FOR NO KEY UPDATE")
+_OF_ITEMS: Final = text(
+    f"{_SELECT} WHERE item = ANY (:items) AND status <> 'uploading'"
+    " ORDER BY status <> 'in-review', uploaded_at DESC, id LIMIT :limit OFFSET :offset"
+)
+_ITEMS: Final = text("SELECT DISTINCT item FROM offer_lists")
+_INSERT: Final = text(
+    f"INSERT INTO offer_lists ({', '.join(_NAMES)}) VALUES (:{', :'.join(_NAMES)}) ON CONFLICT DO NOTHING"
+)
+_UPDATE: Final = text(
+    """
+    UPDATE offer_lists SET status = :status, totals = :totals, approved_by = :approved_by, approved_at = :approved_at,
+        cancelled_by = :cancelled_by
+    WHERE id = :id
+    """
+)
+_DELETE: Final = text("DELETE FROM offer_lists WHERE id = :id")
+
+
+def load(session: Session, list_id: str) -> OfferList | None:
+    row = session.execute(_LOAD, {"id": list_id}).one_or_none()
+    return OfferList(*row) if row else None
+
+
+def lock(session: Session, list_id: str) -> OfferList | None:
+    row = session.execute(_LOCK, {"id": list_id}).one_or_none()
+    return OfferList(*row) if row else None
+
+
+def list_items(session: Session) -> list[str]:
+    return list(session.execute(_ITEMS).scalars())
+
+
+def list_for_items(session: Session, items: Collection[str], offset: int, limit: int) -> list[OfferList]:
+    rows = session.execute(_OF_ITEMS, {"items": list(items), "offset": offset, "limit": limit})
+    return [OfferList(*row) for row in rows]
+
+
+def insert(session: Session, offer_list: OfferList) -> bool:
+    """Return False if the list exists."""
+    return bool(session.execute(_INSERT, _to_values(offer_list)).rowcount)
+
+
+def update(session: Session, offer_list: OfferList) -> None:
+    session.execute(_UPDATE, _to_values(offer_list))
+
+
+def delete(session: Session, list_id: str) -> None:
+    session.execute(_DELETE, {"id": list_id})
+
+
+def _to_values(offer_list: OfferList) -> dict[str, Any]:
+    return asdict(offer_list) | {"totals": json.dumps(offer_list.totals)}

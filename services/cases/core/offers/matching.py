@@ -1,0 +1,45 @@
+"""Finds the offers that the actor can confirm. Of several for one service, the one that ends first comes first."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from onehall.contracts.authorization import may_file
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core.offers import domain, store
+from services.cases.core.offers.domain import Offer
+from services.cases.core.transaction import Transaction
+from services.cases.rules.case_number import filing_day
+
+
+def takes_lists(catalogue: Catalogue, code: str) -> bool:
+    if code not in catalogue:
+        return False
+    item = catalogue.get(code)
+    return item.is_online and item.automatic is not None and item.automatic.is_listed
+
+
+def match_offers(tx: Transaction, account: Mapping[str, Any] | None) -> list[Offer]:
+    """Find offers by the verified number, and remember the account, so that pages without the number show them, too."""
+    keys = domain.list_verified_keys(account)
+    if not keys or not domain.can_see(tx.actor):
+        return []
+    subject = tx.actor.subject
+    found = [offer for offer in store.find_running(tx, keys) if offer.state == "open"]
+    own = [offer for offer in found if domain.is_entitled(offer.entitlement, account)]
+    store.bind(tx.session, [offer.id for offer in own if offer.account != subject], subject)
+    # somebody who has changed their name would keep a task that leads nowhere
+    store.bind(tx.session, [offer.id for offer in found if offer not in own and offer.account == subject], None)
+    return [offer for offer in own if takes_lists(tx.catalogue, offer.item) and may_file(tx.actor, offer.item)]
+
+
+def find_next(tx: Transaction, item: str, account: Mapping[str, Any] | None = None) -> Offer | None:
+    """Return the offer that a filing would use. Without the `account`, only one that was matched before is found."""
+    if not takes_lists(tx.catalogue, item) or not domain.can_see(tx.actor) or not may_file(tx.actor, item):
+        return None
+    offers = match_offers(tx, account) if account else store.list_for_account(tx, tx.actor.subject)
+    for offer in offers:
+        if offer.item == item and offer.state == "open" and offer.last_day >= filing_day(tx.now):
+            return offer
+    return None

@@ -1,0 +1,1 @@
+"""Uploads, approves, announces and exports the lists of those who are entitled to a service."""

@@ -1,0 +1,469 @@
+"""A department lists who is entitled, a second officer approves, and each row is granted once."""
+
+import json
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import date, timedelta
+from functools import partial
+from threading import Barrier
+
+import pytest
+from pydantic import SecretStr
+from sqlalchemy import text
+
+from chassis.db import job_scheduler
+from chassis.util import clock
+from chassis.util.spreadsheets.table_reader import tables
+from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from services.cases import account_erasure, account_merge
+from services.cases.catalogue.cache import load as load_catalogue
+from services.cases.catalogue.data_import.importer import ListReader
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.validation import joint_items
+from services.cases.core.encryption import ciphers_of
+from services.cases.core.offers import store
+from services.cases.item_editing.offer_lists import jobs
+from tests.support.cases.city import Replica
+from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.checks.sql_counter import counting
+from tests.support.factories.city_workbooks import workbook
+from tests.support.factories.encryption_keys import CIPHERS, KEY
+from tests.support.factories.id_numbers import new_credit_code, new_id_number
+from tests.support.gateway.fakes import make_gateway_client, web_session
+from tests.support.gateway.item_editing import HEADERS, ReplicaRpc
+
+OFFICER = Actor("otto", "web", roles=("officer",), department="civil-affairs")
+EDITOR = replace(OFFICER, subject="edda", roles=("officer", "editor"))
+SUPERVISOR = replace(OFFICER, subject="susi", roles=("officer", "supervisor"))
+AT_COUNTER = {"client": "hall", "channel": "hall", "act": "carol", "checks": ("id-number",)}
+ITEM = "heating"
+CARD = "6222020200112230"
+AMOUNT = {"title": "补贴金额", "kind": "amount"}
+LAST_DAY = (clock.now().date() + timedelta(days=30)).isoformat()
+
+
+class City(Replica):
+    def publish(self, code, amount=AMOUNT):
+        guide = "实施编码,事项名称,事项类型,实施主体,行政区划代码,法定办结时限,承诺办结时限\n"
+        guide += f"{code},取暖补贴{code},行政给付,民政局,511602,20个工作日,5个工作日\n"
+        source = ListReader().read([("list.csv", guide.encode())]).sources[0]
+        source |= {
+            "automatic": {"listed": True, "assurance": 2},
+            "result": {"name": "核定书", "asks": {"amount": amount}},
+        }
+        source["asks"] = {"收款": {"card": "银行卡号"}}
+        self.run(publishing.apply, publishing.plan_import(self.database, [source]), clock.now())
+        self.run(publishing.apply, publishing.plan_opening(self.database, [code], online=True), clock.now())
+
+    def run(self, work, *arguments):
+        with self.database.transaction() as session:
+            return work(session, *arguments)
+
+    def sql(self, statement, **values):
+        return self.run(lambda session: session.execute(text(statement), values).scalars().all())
+
+    def upload(self, *people, item=ITEM, is_matched=True, **changes):
+        version = self.call("get_listed_item", item, actor=EDITOR)["version"]
+        new = {"id": str(uuid.uuid4()), "item": item, "item_version": version, "title": "冬季", "last_day": LAST_DAY}
+        rows = [
+            person.row | {"line": line, "account": person.actor.subject if is_matched else None}
+            for line, person in enumerate(people, 2)
+        ]
+        self.call("save_offer_rows", new | {"row_count": len(rows)} | changes, rows, actor=EDITOR)
+        return new["id"]
+
+    def offer(self, *people, **options):
+        offer_list = self.upload(*people, **options)
+        self.call("approve_offer_list", offer_list, None, actor=OFFICER)
+        return offer_list
+
+    def read(self, offer_list):
+        return self.call("get_offer_list", offer_list, actor=OFFICER)
+
+    def case_file(self, case):
+        return self.call("get_case_file", case["number"], actor=OFFICER)
+
+    def act(self, case, action, actor=OFFICER, **details):
+        return self.call("act_on_case", case["number"], action, note="理由", details=details, versions="*", actor=actor)
+
+    def run_jobs(self, name, handler, later):
+        now = clock.now() + later
+        catalogue = self.run(load_catalogue)
+
+        def handle(session, due):
+            handler(transaction(session, now=now, catalogue=catalogue), due)
+
+        return job_scheduler.run_due(self.database, "cases", name, handle, now)
+
+
+class Person:
+    def __init__(self, city, amount="600"):
+        self.city = city
+        self.actor = Actor(str(uuid.uuid4()), "web", scopes=("cases",), acr=3)
+        self.row = {"name": "陈大山", "number": new_id_number(), "is_company": False, "granted": {"amount": amount}}
+        self.form = {"full_name": "陈大山", "id_number": self.row["number"], "card": CARD}
+        self.account = dict.fromkeys(("phone", "email", "postal_address", "language")) | {
+            "name": "陈大山",
+            "is_name_confirmed": True,
+            "documents": [["id_number", self.row["number"]]],
+            "verification": {"method": "counter", "at": clock.now().isoformat()},
+        }
+
+    def act_for(self, code):
+        self.actor = replace(self.actor, subject=f"company:{code}", act=self.actor.subject)
+        self.account["company"] = {
+            "credit_code": code,
+            "name": "青山公司",
+            "address": "路1号",
+            "is_deregistered": False,
+        }
+        self.account["agent"] = {"name": "陈大山", "verification": self.account["verification"]}
+        self.row |= {"name": "青山公司的旧名", "number": code, "is_company": True}
+        return self
+
+    def call(self, method, *arguments, **options):
+        return self.city.call(method, *arguments, actor=self.actor, **options)
+
+    def offers(self):
+        return [offer["listed"][0]["value"] for offer in self.call("get_offers", self.account)["offers"]]
+
+    def todos(self):
+        return [todo["kind"] for todo in self.call("get_overview", None)["waiting"] if todo["kind"] != "fetch"]
+
+    def begin(self, item=ITEM):
+        draft = str(uuid.uuid4())
+        self.call("save_draft", draft, item, self.form, 0)
+        return draft
+
+    def file(self, draft=None):
+        return self.call("submit_draft", draft or self.begin(), account=self.account)
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    city = City(cases_database, base_url="http://localhost:8000")
+    city.publish(ITEM)
+    return city
+
+
+def open_pages(city, actor):
+    session = web_session(roles=list(actor.roles), department=actor.department, sub=actor.subject)
+    answers = {"identity.get_web_session": session, "identity.get_listed_accounts": {}}
+    client = make_gateway_client(ReplicaRpc(city, answers))
+    client.cookies.set("onehall_web", "w-1")
+    client.request = partial(client.request, headers=HEADERS | {"Accept-Language": "zh-Hans"})
+    return client
+
+
+def post_list(client, rows, **typed):
+    content = rows if isinstance(rows, bytes) else workbook(名单=[["姓名", "身份证号", "补贴金额"], *rows])
+    form = {"title": "冬季", "last_day": LAST_DAY} | typed
+    return client.post(f"/department/offers/new/{ITEM}", data=form, files={"file": ("list.xlsx", content)})
+
+
+def read_workbook(response):
+    return [[cells for _, cells in table.rows] for table in tables(response.raise_for_status().content)]
+
+
+def test_a_sheet_is_uploaded_approved_confirmed_and_downloaded(city):
+    ann = Person(city)
+    editor = open_pages(city, EDITOR)
+    officer = open_pages(city, OFFICER)
+    [[headings]] = read_workbook(editor.get(f"/department/offers/new/{ITEM}/blank.xlsx"))
+    rows = [["", "", "陈大山", ann.row["number"], "1,200.55"], ["青山公司", new_credit_code(), "", "", 300]]
+    content = workbook(名单=[headings, *rows])
+    url = post_list(editor, content).headers["Location"]
+    assert post_list(editor, content).headers["Location"] == url
+    assert url in officer.get("/department/offers").text
+    assert "1500.55" in officer.get(url).text.replace(",", "")
+    assert editor.post(url).status_code == 409
+    assert ann.offers() == []
+    assert officer.post(url).status_code == 303
+
+    begun = ann.call("begin_for_offer", ITEM, ann.account)
+    assert not begun["is_complete"]
+    ann.call("save_draft", begun["draft"], ITEM, {"card": CARD}, None)
+    assert ann.call("begin_for_offer", ITEM, ann.account) == begun | {"is_complete": True}
+    assert ann.call("get_draft", begun["draft"])["item"]["list_offer"]["listed"][0]["value"] == "1200.55"
+    assert ann.todos() == ["offer"]
+    case = ann.file(begun["draft"])
+    assert case["decision"] == "approved"
+    assert ann.todos() == ann.offers() == []
+
+    assert "青山公司" in editor.post(f"{url}/cancel/3").text
+    editor.post(f"{url}/cancel/3", data={"sure": "yes"})
+    assert editor.post(f"{url}/cancel/2", data={"sure": "yes"}).status_code == 409
+    [[_, granted], [_, other]] = read_workbook(editor.get(f"{url}/export.xlsx"))
+    assert {ann.row["number"], "1200.55", CARD, case["number"]} <= set(granted)
+    assert {"青山公司", "已取消"} <= set(other)
+    assert city.sql("SELECT 1 FROM outbox WHERE body LIKE :like", like=f"%{EDITOR.subject}%{case['number']}%")
+
+
+def test_a_list_with_errors_names_each_line_and_saves_nothing(city):
+    editor = open_pages(city, EDITOR)
+    before = city.sql("SELECT id FROM offer_lists")
+    rows = [["甲", new_id_number(), amount] for amount in ("600", "很多", "-5", "", "1.234")]
+    page = post_list(editor, [*rows, ["", new_id_number(), 1], rows[0], ["乙", 5.11602199001011e17, 1]])
+    assert page.status_code == 422
+    assert all(part in page.text for part in ("列出的7行", "与第2行重复", "舍入", "<td>9</td>"))
+    assert "两年内" in post_list(editor, rows[:1], last_day="2020-02-30").text
+    assert post_list(editor, b"PK\x03\x04").status_code == 422
+    ann = Person(city)
+    with pytest.raises(InvalidInput):
+        city.upload(ann, ann)
+    assert city.sql("SELECT id FROM offer_lists") == before
+
+
+@pytest.mark.long
+def test_the_largest_list_is_saved_and_one_more_row_is_refused(city):
+    editor = open_pages(city, EDITOR)
+    rows = [["陈大山", new_id_number(date(1940, 1, 1) + timedelta(days=day)), 600] for day in range(20_001)]
+    assert "名单超过" in post_list(editor, rows).text
+    url = post_list(editor, rows[1:]).headers["Location"]
+    assert city.read(url.rpartition("/")[2])["totals"][0]["value"] == "12000000.00"
+    assert editor.post(url).status_code == 409
+    assert len(read_workbook(editor.get(f"{url}/export.xlsx"))[1]) == 20_001
+    again = post_list(editor, rows[1:], title="重复").headers["Location"]
+    assert city.read(again.rpartition("/")[2])["overlaps"][0]["rows"] == 20_000
+
+
+def test_only_an_uninvolved_officer_of_the_department_approves_a_whole_list(city):
+    ann = Person(city)
+    offer_list = city.upload(ann)
+    for actor, account, error in (
+        (EDITOR, None, ActionNotAllowed),
+        (OFFICER, ann.account, ActionNotAllowed),
+        (replace(OFFICER, represents=(ann.actor.subject,)), None, ActionNotAllowed),
+        (replace(OFFICER, department="market-regulation"), None, NotFound),
+        (ann.actor, None, NotPermitted),
+    ):
+        with pytest.raises(error):
+            city.call("approve_offer_list", offer_list, account, actor=actor)
+    with pytest.raises(NotFound):
+        city.offer(ann, row_count=2)
+    assert ann.todos() == ann.offers() == ann.call("get_own_offers") == []
+
+
+def test_the_reviewer_sees_the_overlap_and_each_list_is_granted_by_itself(city):
+    ann = Person(city)
+    city.offer(ann, title="去年")
+    ann.row["granted"] = {"amount": "50"}
+    second = city.offer(Person(city), ann, Person(city))
+    city.call("cancel_offer", second, 4, actor=EDITOR)
+    found = city.read(second)
+    assert found["overlaps"] == [{"title": "去年", "rows": 1, "first_lines": [3]}]
+    assert found["totals"][0]["value"] == "650.00"
+    for left in (["50.00"], []):
+        assert ann.file()["decision"] == "approved"
+        assert ann.offers() == left
+    assert city.case_file(ann.file())["referral_reasons"] == ["offer-used"]
+
+
+def test_a_page_and_a_download_cost_no_statement_for_a_row(city):
+    costs = []
+    for size in (1, 1, 4):
+        people = [Person(city) for _ in range(size)]
+        offer_list = city.offer(*people)
+        for person in people:
+            person.file()
+        with counting(city.database) as statements:
+            city.read(offer_list)
+            city.call("get_offer_export", offer_list, actor=EDITOR)
+        costs.append(
+            len([statement for statement in statements if "revision" not in statement and "city_" not in statement])
+        )
+    assert costs[1] == costs[2]
+
+
+def test_messages_go_in_paced_batches_and_a_killed_process_loses_or_doubles_none(city):
+    people = [Person(city) for _ in range(2 * jobs.MESSAGES_AT_ONCE + 1)]
+    subjects = sorted(person.actor.subject for person in people)
+    city.offer(*people)
+
+    def list_notified():
+        bodies = city.sql("SELECT body FROM outbox WHERE routing_key LIKE 'offer.made%'")
+        return sorted(filter(subjects.__contains__, (json.loads(body)["data"]["applicant"] for body in bodies)))
+
+    def die_before_commit(tx, due):
+        jobs.announce(tx, due)
+        tx.session.execute(text("SELECT 1"))
+        raise SystemExit
+
+    city.run_jobs(jobs.ANNOUNCE, jobs.announce, timedelta(0))
+    with pytest.raises(SystemExit):
+        city.run_jobs(jobs.ANNOUNCE, die_before_commit, jobs.PAUSE)
+    assert len(list_notified()) == jobs.MESSAGES_AT_ONCE
+    for turn in range(1, 5):
+        city.run_jobs(jobs.ANNOUNCE, jobs.announce, turn * jobs.PAUSE)
+    assert list_notified() == subjects
+
+
+def test_two_handlers_who_confirm_at_once_get_one_grant(city):
+    code = new_credit_code()
+    handlers = [Person(city).act_for(code) for _ in range(2)]
+    offer_list = city.offer(handlers[0])
+    drafts = [handler.begin() for handler in handlers]
+    barrier = Barrier(2)
+
+    def confirm(handler, draft):
+        barrier.wait()
+        return handler.file(draft)
+
+    with city.as_this_process(), ThreadPoolExecutor(2) as pool:
+        filed = list(pool.map(confirm, handlers, drafts))
+    assert sorted(city.case_file(case)["referral_reasons"] for case in filed) == [[], ["offer-used"]]
+    assert city.read(offer_list)["counts"] == {"granted": 1}
+
+
+def test_a_company_has_neither_its_handlers_offer_nor_shows_its_own_beyond_their_rights(city):
+    ann = Person(city)
+    city.offer(ann)
+    own = ann.actor
+    assert ann.act_for(new_credit_code()).offers() == []
+    city.offer(ann)
+    assert ann.offers() == ["600.00"]
+    company = ann.actor.subject
+    for actor, items, counts in ((own, [], {company: 1}), (own, ["other"], {}), (replace(own, acr=2), [], {})):
+        assert city.call("get_task_counts", [{"company": company, "items": items}], actor=actor) == counts
+    ann.actor = replace(ann.actor, mandate=Mandate(items=("other",)))
+    assert ann.offers() == ann.todos() == []
+
+
+def test_a_merge_or_a_new_account_neither_loses_nor_doubles_an_offer(city):
+    ann = Person(city)
+    city.offer(ann)
+    merged = str(uuid.uuid4())
+    city.run(
+        account_merge.merge_again, job_scheduler.Due(ann.actor.subject, clock.now(), {"account": merged, "cases": []})
+    )
+    ann.actor = replace(ann.actor, subject=merged)
+    assert ann.todos() == ["offer"]
+    assert ann.file()["decision"] == "approved"
+    city.run(account_erasure.erase_account, merged)
+    assert not city.sql("SELECT 1 FROM offers WHERE account = :account", account=merged)
+    ann.actor = replace(ann.actor, subject=str(uuid.uuid4()))
+    assert city.case_file(ann.file())["referral_reasons"] == ["offer-used"]
+
+
+def test_a_key_rotation_neither_loses_nor_doubles_an_offer(city):
+    new_key = "B" * 43
+    keys = {"cases_key": SecretStr(new_key), "other_cases_key": SecretStr(KEY)}
+    rotating = City(city.database, base_url="http://localhost:8000", **keys)
+    ann = Person(rotating)
+    bob = Person(rotating)
+    offer_list = city.offer(ann, bob)
+    assert rotating.read(offer_list)["overlaps"] is None
+    assert ann.file()["decision"] == "approved"
+    assert store.rehash(city.database, ciphers_of(new_key, KEY))
+    assert rotating.read(offer_list)["overlaps"] == []
+    assert (ann.offers(), bob.offers()) == ([], ["600.00"])
+    bob.city = city
+    assert bob.offers() == []
+    store.rehash(city.database, CIPHERS)
+    assert bob.offers() == ["600.00"]
+
+
+def test_somebody_without_an_account_finds_the_offer_at_a_counter_or_after_registering(city):
+    ann = Person(city)
+    bob = Person(city)
+    city.offer(ann, bob, is_matched=False)
+    ann.actor = replace(ann.actor, **AT_COUNTER)
+    assert [todo["next"] for todo in ann.call("get_counter", ann.account)] == ["offer"]
+    assert ann.file()["decision"] == "approved"
+    assert bob.call("get_overview", None)["has_offer_lists"]
+    assert bob.call("get_start", ITEM, bob.account)["item"]["list_offer"]["title"] == "冬季"
+    assert bob.todos() == ["offer"]
+
+
+@pytest.mark.parametrize(
+    ("actor", "account"),
+    [
+        pytest.param({"acr": 2}, {}, id="level 2"),
+        pytest.param({"acr": 2}, {"documents": [], "verification": None}, id="typed number"),
+        pytest.param(AT_COUNTER | {"checks": ("code", "registry")}, {}, id="counter without a card"),
+        pytest.param({"act": "agent", "mandate": Mandate(item=ITEM)}, {}, id="agent"),
+        pytest.param({}, {"name": "陈小山"}, id="other name"),
+    ],
+)
+def test_without_proof_nothing_is_seen_and_the_officer_gets_the_row(city, actor, account):
+    ann = Person(city)
+    offer_list = city.offer(ann)
+    ann.actor = replace(ann.actor, **actor)
+    ann.account |= account
+    assert ann.offers() == ann.todos() == []
+    assert "list_offer" not in ann.call("get_start", ITEM, ann.account)["item"]
+    with pytest.raises(NotFound):
+        ann.call("begin_for_offer", ITEM, ann.account)
+    draft = ann.begin()
+    assert "list_offer" not in ann.call("get_draft", draft)["item"]
+    case = ann.file(draft)
+    assert "list_offer" not in ann.call("get_case_file", case["number"])
+    file = city.case_file(case)
+    assert "offer-unproved" in file["referral_reasons"]
+    assert file["list_offer"]["granted"] == {"amount": "600.00"}
+    city.act(case, "accept_and_approve", granted={"amount": "400"})
+    [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
+    assert (row["state"], row["granted"][0]["value"]) == ("granted", "400.00")
+
+
+def test_a_withdrawal_or_a_strangers_refusal_frees_the_row_and_a_revocation_does_not(city):
+    ann = Person(city)
+    offer_list = city.offer(ann)
+    stranger = Person(city)
+    stranger.form = ann.form
+    for action, actor in (("withdraw", stranger.actor), ("accept_and_refuse", OFFICER)):
+        case = stranger.file()
+        assert ann.offers() == []
+        city.act(case, action, actor)
+        assert ann.offers() == ["600.00"]
+    city.call("revoke_result", ann.file()["number"], "misused", "理由", actor=SUPERVISOR)
+    assert "offer-used" in city.case_file(ann.file())["referral_reasons"]
+    assert city.read(offer_list)["counts"] == {"revoked": 1}
+
+
+def test_a_cancelled_list_grants_nothing_and_warns_the_officer_of_a_running_case(city):
+    ann = Person(city)
+    bob = Person(city)
+    offer_list = city.offer(ann, bob)
+    bob.actor = replace(bob.actor, acr=2)
+    running = bob.file()
+    with pytest.raises(NotPermitted):
+        city.call("cancel_offer_list", offer_list, actor=OFFICER)
+    city.call("cancel_offer_list", offer_list, actor=EDITOR)
+    assert ann.todos() == []
+    assert city.case_file(ann.file())["referral_reasons"] == ["not-listed"]
+    with pytest.raises(InvalidInput, match="not-listed"):
+        city.act(running, "accept_and_approve", granted={"amount": "600"}, confirmed=[])
+
+
+def test_a_row_that_no_longer_fits_the_service_goes_to_an_officer(city):
+    city.publish("changing")
+    ann = Person(city)
+    City(city.database).offer(ann, item="changing")
+    city.publish("changing", AMOUNT | {"unit": "万元"})
+    ann.city = City(city.database, base_url="http://localhost:8000")
+    file = ann.city.case_file(ann.file(ann.begin("changing")))
+    assert (file["referral_reasons"], file["list_offer"]["granted"]) == (["offer-outdated"], {})
+
+
+def test_a_listed_service_is_no_part_of_a_bundle():
+    items = {item.code: item.description for item in SHIPPED.all()}
+    items["newborn-insurance"] = items["newborn-insurance"] | {"automatic": {"listed": True}}
+    [error] = joint_items.errors_of(items.values())
+    assert "offered from a list" in str(error)
+
+
+def test_an_offer_ends_with_its_last_day_and_unused_rows_go_90_days_later(city):
+    ann = Person(city)
+    bob = Person(city)
+    offer_list = city.offer(ann, bob)
+    ann.file()
+    city.sql("UPDATE offer_lists SET last_day = current_date - 2 WHERE id = :id RETURNING id", id=offer_list)
+    assert bob.offers() == bob.todos() == []
+    assert city.case_file(bob.file())["referral_reasons"] == ["not-listed"]
+    for days, counts in ((85, {"granted": 1, "open": 1}), (90, {"granted": 1})):
+        city.run_jobs(jobs.CLEAN_UP, jobs.clean_up, timedelta(days=days))
+        assert city.read(offer_list)["counts"] == counts
+    assert not city.sql("SELECT 1 FROM offer_lists WHERE status = 'uploading'")
