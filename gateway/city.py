@@ -80,6 +80,10 @@ class CurrentCity:
         """Whether a department has an open office in this area or a part of it. A township counts as its county."""
         return (department, significant(area)) in self._office_areas
 
+    @property
+    def has_lines(self) -> bool:
+        return any(hall.get("lines") for hall in self.open_halls)
+
     def can_book(self, item: str, department: str, region: str) -> bool:
         """Whether to offer booking for an item. `cases` decides where and when."""
         return any(

@@ -222,6 +222,12 @@ class Catalogue:
         """Return a near day with its day of the week, and without its year."""
         return format_date(day, "EEE d MMM" if self.language == "en" else "M月d日 EEE", locale=self._locale)
 
+    def weekday(self, day: date) -> str:
+        return format_date(day, "EEE", locale=self._locale)
+
+    def day_of_month(self, day: date) -> str:
+        return format_date(day, "d MMM" if self.language == "en" else "M/d", locale=self._locale)
+
     def month(self, iso: str) -> str:
         """Return a month such as `2026-11`, localised."""
         return format_skeleton("yMMMM", date.fromisoformat(f"{iso}-01"), locale=self._locale)

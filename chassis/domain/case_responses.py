@@ -13,6 +13,7 @@ from typing import Any, Final, Literal, NotRequired, TypedDict
 
 from onehall.contracts.errors import Fault
 from onehall.contracts.identity_verification import FiledBy, Party
+from onehall.contracts.responses.bookings import OwnBooking
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 from onehall.contracts.responses.licences import CaseLicence
 from onehall.contracts.responses.offers import CaseOffer
@@ -143,6 +144,7 @@ class Overview(TypedDict):
     offers: list[dict[str, Any]]
     has_offer_lists: NotRequired[bool]
     """Whether any department has a running list. It says nothing about the reader."""
+    bookings: NotRequired[list[OwnBooking]]
     companies: NotRequired[CompanyTasks]
 
 

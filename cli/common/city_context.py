@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from chassis.config import settings
+from chassis.domain import calendars
+from chassis.domain.deadline_settings import CalendarFile
 from chassis.domain.place_settings import PlacesFile
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database, identity_database
@@ -26,6 +28,7 @@ class CitySettings(BaseSettings):
 
     places_file: PlacesFile | None = None
     message_department: str = ""
+    calendar_file: CalendarFile | None = None
 
 
 @contextmanager
@@ -36,7 +39,14 @@ def editing() -> Iterator[Editing]:
     with database.transaction() as session:
         catalogue = cache.load(session)
     with database.transaction() as session:
-        yield Editing(session, operator_actor().subject, catalogue, chosen.places_file, chosen.message_department)
+        yield Editing(
+            session,
+            operator_actor().subject,
+            catalogue,
+            chosen.places_file,
+            chosen.message_department,
+            calendars.published(chosen.calendar_file),
+        )
 
 
 def current_city() -> City:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, Final
 
 from chassis.domain import national_regions
@@ -10,6 +11,7 @@ from gateway.i18n import Catalogue
 from onehall.contracts.city import ChangeResult, Directory, Usage
 
 _COUNTED: Final = ("services", "cases", "staff", "clients", "bookings")
+_MAX_TIMES: Final = 12
 
 
 def list_counts(usage: Mapping[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
@@ -39,6 +41,28 @@ def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Di
     for office in result.get("unstaffed", ()):
         text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
         found.append((name_office(office["department"], office["region"]), text))
+    return found + describe_bookings(result, translate)
+
+
+def describe_bookings(result: ChangeResult, translate: Catalogue) -> list[tuple[str, str]]:
+    found = []
+    for group in result.get("bookings", ()):
+        times = list(dict.fromkeys(group["times"]))
+        values = {
+            "count": len(group["times"]),
+            "times": ", ".join(times[:_MAX_TIMES]) + " …" * (len(times) > _MAX_TIMES),
+        }
+        if group["reason"] == "address":
+            sentences = [translate("booking.change-relocates", **values)]
+        else:
+            sentences = [
+                translate(f"booking.conflict-{group['reason']}"),
+                translate("booking.change-cancels", **values),
+            ]
+        if group["callers"]:
+            sentences.append(translate("booking.close-unreachable", count=group["callers"]))
+        about = f"{translate.pick(group['hall'])} · {translate.short_day(date.fromisoformat(group['day']))}"
+        found.append((about, (" " if translate.language == "en" else "").join(sentences)))
     return found
 
 

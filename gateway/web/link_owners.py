@@ -51,7 +51,7 @@ async def list_principals(page: Page | None) -> list[Principal]:
         key = key.partition("-")[0]
     if page.visitor.memberships and (found := await _list_owners(page, _KINDS[section], key)):
         return found
-    if section in ("cases", "joint") and not page.channel.base:
+    if section in ("cases", "joint", "bookings") and not page.channel.base:
         return await _list_people(page, key)
     return []
 

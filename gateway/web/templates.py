@@ -229,7 +229,7 @@ def _environment(translate: Catalogue) -> Environment:
         "dial": dial,
         "has_halls": lambda: bool(city.current().open_halls),
         "can_book": lambda *about: city.current().can_book(*about),
-        "has_lines": lambda: any(hall.get("lines") for hall in city.current().open_halls),
+        "has_lines": lambda: city.current().has_lines,
         "listed_hall": lambda code: city.current().hall(code),
         "expected_on": expected_on,
         "kiosk_answer_seconds": ANSWER_SECONDS,

@@ -6,10 +6,12 @@ that each role allows, are theirs to decide. Lists of cases use the same rule in
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import Enum
 
 from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.responses.bookings import Principal
 
 
 class Relation(Enum):
@@ -70,3 +72,14 @@ def is_applicant(actor: Actor, target: Target) -> bool:
 def may_file(actor: Actor, item: str) -> bool:
     """Return whether the actor's mandate covers drafts and new cases of the item. One for a single case covers none."""
     return is_applicant(actor, Target(actor.subject, item))
+
+
+def is_represented_by(principals: Iterable[Principal], target: Target) -> bool:
+    """Return whether one of a person's mandates or memberships covers the target."""
+    for principal in principals:
+        mandate = None
+        if principal["items"] or principal["case"]:
+            mandate = Mandate(items=tuple(principal["items"]), case=principal["case"])
+        if principal["account"] == target.applicant and is_in_scope(mandate, target):
+            return True
+    return False

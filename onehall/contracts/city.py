@@ -212,6 +212,22 @@ class EntryError(TypedDict):
     values: dict[str, str]
 
 
+BookingConflict = Literal["closed", "withdrawn", "line", "hours", "overlap"]
+"""Why a booking cannot be served: its hall or day is closed, its service is withdrawn, its line is gone or no longer
+has the service, the visit is outside the hours, or other visits take all places."""
+
+
+class AffectedBookings(TypedDict):
+    """The bookings of one day that a change cancels, or whose hall gets another `address`. `callers` is how many of
+    them have no account, and so get no notification."""
+
+    hall: Text
+    day: str
+    reason: BookingConflict | Literal["address"]
+    times: list[str]
+    callers: int
+
+
 class ChangeResult(TypedDict):
     """Nothing is saved if there are `errors`. `unstaffed` has the services that lose their last officer."""
 
@@ -220,6 +236,7 @@ class ChangeResult(TypedDict):
     errors: list[EntryError]
     usage: NotRequired[list[Usage]]
     unstaffed: NotRequired[list[Unstaffed]]
+    bookings: NotRequired[list[AffectedBookings]]
 
 
 class Link(TypedDict):

@@ -27,8 +27,9 @@ def _editing(service: CasesBase) -> Iterator[Editing]:
     if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
         raise NotPermitted("edit_city")
     catalogue = service.catalogue
+    known = calendars.published(settings.calendar_file)
     with service.database.transaction() as session:
-        yield Editing(session, actor.subject, catalogue, settings.places_file, settings.message_department)
+        yield Editing(session, actor.subject, catalogue, settings.places_file, settings.message_department, known)
 
 
 @contextmanager

@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.events import TicketChanged
-from services.notify.preferences.topics import PLEASE_COME
+from services.notify.preferences.topics import CALLED_OFF, PLEASE_COME
 
 # the events of a booking arrive in any order, and a cancellation is final
 _SAVE = text(
@@ -27,7 +27,7 @@ _PRUNE = text("DELETE FROM bookings WHERE changed_at < now() - interval '30 days
 def record_change(session: Session, event: TicketChanged, at: datetime) -> None:
     if event.change in ("booked", "moved"):
         session.execute(_SAVE, {"ticket": event.ticket, "starts_at": event.starts_at, "at": at})
-    elif event.change in ("cancelled", "hall-closed"):
+    elif f"ticket.{event.change}" in ("ticket.cancelled", *CALLED_OFF):
         session.execute(_SAVE, {"ticket": event.ticket, "starts_at": None, "at": at})
 
 

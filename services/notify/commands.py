@@ -7,7 +7,6 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.db.database import Session
-from chassis.util import clock
 from onehall.contracts import security
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.envelope import Envelope
@@ -40,11 +39,10 @@ from onehall.contracts.events import (
     RectificationEvent,
     ReminderEvent,
     SecurityChanged,
-    TicketChanged,
     WorkShared,
 )
-from services.notify import booking_times, recipients, store
-from services.notify.domain import DEFAULT_CHANNELS, EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
+from services.notify import recipients, store
+from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as preference_commands
 from services.notify.preferences.topics import (
@@ -55,8 +53,6 @@ from services.notify.preferences.topics import (
     REOPENED_REVOKED,
     REQUESTS,
     REVOKED_RESTORED,
-    TURN_LIFETIME,
-    YOUR_TURN,
 )
 from services.notify.settings import DEFAULT_ZONE
 
@@ -170,31 +166,6 @@ def notify_stated_company(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no company")
     notice = store.Notice(envelope.id, envelope.type, event.company, envelope.time, None, event.item)
     recipients.add_notification(session, notice, DEFAULT_CHANNELS)
-
-
-def notify_of_ticket(session: Session, envelope: Envelope) -> None:
-    event = envelope.data
-    if not isinstance(event, TicketChanged):
-        raise TypeError(f"{envelope.type} is about no ticket")
-    text_key = f"ticket.{event.change}"
-    key = envelope.id
-    if event.change == "near":
-        # somebody who is overtaken comes near again, but is notified once
-        key = str(uuid.uuid5(uuid.NAMESPACE_OID, event.ticket))
-    ticket = TicketFacts(
-        id=event.ticket,
-        hall=event.hall,
-        starts_at=event.starts_at,
-        queue_number=event.queue_number,
-        counter=event.counter,
-    )
-    notice = store.Notice(key, text_key, event.account, envelope.time, item=event.item, ticket=ticket)
-    booking_times.record_change(session, event, envelope.time)
-    if text_key not in YOUR_TURN:
-        recipients.add_notification(session, notice, NOTIFICATION_CHANNELS)
-    elif clock.now() - envelope.time < TURN_LIFETIME:
-        recipients.add_notification(session, notice, EXTRA_CHANNELS)
-        store.backdate_deliveries(session, notice)
 
 
 def remind(session: Session, envelope: Envelope) -> None:

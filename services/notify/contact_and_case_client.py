@@ -15,6 +15,7 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities_for
 from onehall.contracts.city import Unstaffed
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.domain import CHANNELS, Channel
 from services.notify.gateway_api_client import Api, ApiSettings, ApiUnavailable
 from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale
@@ -91,6 +92,17 @@ class Directory:
             return {number: _case_state(fields, names) for number, fields in found.items()}
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise DirectoryUnavailable(f"cases: {error!r}") from error
+
+    def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
+        """Return what messages say about these bookings. Raise `DirectoryUnavailable`."""
+        try:
+            response = self._api.post("/api/v1/contacts/bookings", {"bookings": sorted(ids)})
+            # Version skew with 0.5: its gateway lacks the route, and the mail then only links to the booking.
+            if response.status_code == httpx2.codes.NOT_FOUND:
+                return {}
+            return dict(response.raise_for_status().json())
+        except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
+            raise DirectoryUnavailable(f"bookings: {error!r}") from error
 
     def helpers_of(self, numbers: Collection[str]) -> dict[str, Mapping[str, str]]:
         """Return who has acted for the applicants of these cases (`CaseState.helpers`). If the API is unavailable,

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import Final, TypedDict
+from typing import Final, NotRequired, TypedDict
 
 
 class Form(Enum):
@@ -114,3 +114,4 @@ class TicketFacts(TypedDict):
     starts_at: str
     queue_number: str
     counter: str
+    is_for_agent: NotRequired[bool]

@@ -86,8 +86,9 @@ _SAVE_NAME = text(
 _TEXT_OF_CAUSE: Final = {"removed": MEMBER_REMOVED, "replaced": REPRESENTATIVE_REPLACED}
 
 
-def add_notification(session: Session, notice: store.Notice, channels: Sequence[str]) -> None:
-    """Notify an applicant, who may be a person or a company."""
+def add_notification(session: Session, notice: store.Notice, channels: Sequence[str], visitor: str = "-") -> None:
+    """Notify an applicant, who may be a person or a company. The member who comes as its `visitor` also gets mere
+    progress on their own channels."""
     if not is_company(notice.recipient):
         store.add_notification(session, notice, channels)
         return
@@ -98,7 +99,7 @@ def add_notification(session: Session, notice: store.Notice, channels: Sequence[
     # a company has no email address, so without members its mail falls back to a letter
     store.add_notification(session, notice, [INBOX] if accounts else _channels_of(notice, DEFAULT_CHANNELS))
     for account in accounts:
-        _notify_member(session, notice, account, channels)
+        _notify_member(session, notice, account, channels if account == visitor else _channels_of(notice, channels))
 
 
 def record_bundle_part(session: Session, event: CaseSubmitted, filing: str) -> None:
@@ -149,7 +150,7 @@ def _join(session: Session, event: CompanyMembersChanged) -> None:
     held = [store.Notice(**row._mapping) for row in session.execute(_HELD, member | {"days": HELD_DAYS})]
     for notice, target in zip(held, _list_targets(session, held), strict=True):
         if _is_covered(target, items):
-            _notify_member(session, notice, event.account, NOTIFICATION_CHANNELS)
+            _notify_member(session, notice, event.account, _channels_of(notice, NOTIFICATION_CHANNELS))
 
 
 def _list_targets(session: Session, notices: Sequence[store.Notice]) -> list[Target]:
@@ -169,7 +170,7 @@ def _announce(session: Session, envelope: Envelope, text_key: str, account: str)
 
 def _notify_member(session: Session, notice: store.Notice, account: str, channels: Sequence[str]) -> None:
     own = replace(notice, recipient=account, on_behalf_of=notice.recipient, is_helped=False)
-    store.add_notification(session, own, _channels_of(notice, channels))
+    store.add_notification(session, own, channels)
 
 
 def _channels_of(notice: store.Notice, channels: Sequence[str]) -> Sequence[str]:

@@ -14,10 +14,11 @@ from typing import Any, Final
 from jinja2 import Environment, StrictUndefined, Template
 
 from chassis.util import yaml_files
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import ITEM_WITHDRAWN, OF_CASES, OF_TICKETS, UNSTAFFED
+from services.notify.preferences.topics import CALLED_OFF, ITEM_WITHDRAWN, OF_CASES, OF_TICKETS, PLEASE_COME, UNSTAFFED
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
@@ -140,6 +141,7 @@ class Topic:
     ticket: TicketFacts | None = None
     company_name: str | None = None
     on_behalf_of: str | None = None
+    booking: BookingNotice | None = None
 
     @property
     def successor(self) -> str | None:
@@ -246,6 +248,7 @@ class LocaleTemplates:
     work: WorkWords
     choices: Template
     helped: Mapping[str, Template]
+    booking: Mapping[str, Template]
 
 
 RATE: Final = tuple(f"rate_{score}" for score in range(5, 0, -1))
@@ -276,6 +279,8 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         # the first paragraph says what has happened, and the next one is what a list of messages shows of it
         what, _, rest = body.partition("\n\n")
         body = f"{what}\n\n{_helped(topic.event, locale, helper)}\n\n{rest}".rstrip()
+    if topic.ticket and topic.ticket.get("is_for_agent"):
+        body += "\n\n" + templates_of(locale).booking["agent"].render()
     if topic.company_name:
         # this is no part of the template, so that operators' own texts name the company, too
         subject = f"{topic.company_name} · {subject}"
@@ -428,7 +433,26 @@ def render_mail(
     # staff sign in, so they need no link that works without it
     case_state = None if topic.is_for_staff else topic.case_state
     progress = _progress(topic, base_url) if case_state and case_state.progress_link else ""
-    return as_mail(render(topic, locale, names, base_url, own), locale, topic.link(base_url), name, progress)
+    text = render(topic, locale, names, base_url, own)
+    if topic.booking and (details := _describe_booking(topic.event, topic.booking, locale)):
+        text = Text(text.subject, f"{text.body}\n\n{details}")
+    return as_mail(text, locale, topic.link(base_url), name, progress)
+
+
+def _describe_booking(event: str, booking: BookingNotice, locale: str) -> str:
+    """This is no part of the event's text, so that operators' own texts have it, too."""
+    templates = templates_of(locale).booking
+    if event in CALLED_OFF and booking["other_times"]:
+        times = [
+            f"{format_short_date(at, locale)} {at:%H:%M}" for at in map(datetime.fromisoformat, booking["other_times"])
+        ]
+        return templates["other-times"].render(times=times).strip()
+    if event not in PLEASE_COME:
+        return ""
+    documents = [(_one_line(in_language(paper["name"], locale)), paper["status"]) for paper in booking["documents"]]
+    address = _one_line(in_language(booking["address"] or {}, locale))
+    code = f"{booking['code'][:5]} {booking['code'][5:]}"
+    return templates["visit"].render(address=address, code=code, documents=documents).strip()
 
 
 def as_mail(text: Text, locale: str, link: str, name: str, progress: str = "") -> Text:
@@ -587,6 +611,7 @@ def templates_of(locale: str) -> LocaleTemplates:
         short_subjects=source["short-subjects"],
         html=MailWords(**source["html"]),
         sms=compiled(source["sms"]),
+        booking=compiled(source["booking"]),
         digest_subject=ENVIRONMENT.from_string(source["digest"]["subject"]),
         digest_body=ENVIRONMENT.from_string(source["digest"]["body"].rstrip()),
         work=WorkWords(**compiled(work), parts=parts),

@@ -29,6 +29,7 @@ from services.notify import (
     rating_invitation_lookup,
     receipt_callbacks,
     recipients,
+    ticket_notices,
 )
 from services.notify.bulletins.service import BulletinEntrypoints
 from services.notify.contact_and_case_client import directory_of
@@ -125,7 +126,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
 
     @on_event("ticket.changed")
     def on_ticket_changed(self, session: Session, envelope: Envelope) -> None:
-        commands.notify_of_ticket(session, envelope)
+        ticket_notices.notify_of_ticket(session, envelope)
+
+    @on_due(ticket_notices.AGENT_NOTICE)
+    def on_agent_notice_due(self, session: Session, due: Due) -> None:
+        ticket_notices.notify_agent(session, due, directory_of(self.settings))
 
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:

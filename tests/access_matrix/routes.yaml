@@ -196,6 +196,7 @@ routes:
   POST /api/v1/contacts/unreachable: {names: person, may: "", sends: {mails: [{subject: "{subject}", written_at: "2026-01-01T00:00:00Z"}]}}
   POST /api/v1/contacts/endpoints/gone: {names: person, may: "", sends: {endpoints: ["{subject}"]}}
   POST /api/v1/contacts/cases: {names: case, may: "", sends: {numbers: ["{number}"]}}
+  POST /api/v1/contacts/bookings: {names: booking, may: "", sends: {bookings: ["{booking}"]}}
   POST /api/v1/contacts/cases/letters: {names: case, may: "", sends: {numbers: ["{number}"], printer: {subject: x, department: x}}}
   POST /api/v1/contacts/cases/reached: {names: case, may: "", sends: {reached: [], pending: [], unreached: ["{number}"]}}
   POST /api/v1/codes: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
@@ -288,6 +289,7 @@ routes:
   GET /bookings/{booking}/calendar: {names: booking}
   GET /bookings/{booking}/move: {names: booking}
   POST /bookings/{booking}/move: {names: booking}
+  POST /hall/bookings/{booking}/told: {names: booking, may: clerk}
   GET /bookings/{booking}/cancel: {names: booking}
   POST /bookings/{booking}/cancel: {names: booking}
   GET /drafts/{draft}/delete: {names: draft}
@@ -504,6 +506,7 @@ open:
   - PUT /api/v1/halls/{hall}/tickets/{key}
   - GET /items/{code}
   - GET /items/{code}/forms/{document}/{kind}
+  - GET /halls/{hall}/book
   - GET /items/{code}/book
   - POST /items/{code}/book
   - GET /items/{code}/apply

@@ -83,6 +83,7 @@ EXAMPLE = {
     "ticket": "5a3e9c70-2b1d-4f6a-8c47-0d9e1f2a3b4c",
     "starts_at": "2026-11-25T09:00:00+08:00",
     "queue_number": "A001",
+    "agent": "7c1d2e3f-4a5b-4c6d-8e7f-9a0b1c2d3e4f",
     "counter": "3",
     "successor": "residence-permit-330102",
     "answer": "7c9e6679-7425-40de-944b-e07fc1f90ae7",

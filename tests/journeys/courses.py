@@ -283,6 +283,9 @@ class Book(Course):
         )
         is_found = page.status in (200, 422) and translate("booking.fault-unknown") not in page.text
         journey.record("next-step.check-in", is_found, page)
+        if journey.leaver:
+            page = journey.city.counter.post("/hall/bookings", {"person": journey.leaver.person.id_number})
+            journey.record("access.check-in", translate("booking.fault-unknown") in page.text, page)
 
 
 COURSES = (

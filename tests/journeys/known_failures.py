@@ -32,17 +32,7 @@ class KnownFailure:
 
 MECHANISMS = ("parties", "tasks", "recipients", "personal data", "bookings")
 
-_COMPANY = "representative owner handler"
-_GONE = "leaves closed"
-
-# fmt: off
-KNOWN_FAILURES: tuple[KnownFailure, ...] = (
-    KnownFailure("bookings", "next-step.check-in", _COMPANY,
-                 "A member's card does not find the company's booking."),
-    KnownFailure("bookings", "next-step.check-in", "family",
-                 "An agent's card does not find the booking that they have made.", unless=_GONE),
-)
-# fmt: on
+KNOWN_FAILURES: tuple[KnownFailure, ...] = ()
 
 
 def list_expected(journey: Journey) -> list[KnownFailure]:

@@ -37,6 +37,7 @@ from services.cases.catalogue.source.file_validation import Report, check_files
 from services.cases.catalogue.source.publishing import apply, plan_files
 from services.cases.catalogue.validation.error_messages import item_error, localize
 from services.cases.catalogue.validation.item_rules import as_if_open, errors_of, item_schema
+from services.cases.city.store import count_bookings_of
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing.linking import commands as linking
 
@@ -125,7 +126,8 @@ def export(code: str) -> None:
 @click.argument("codes", nargs=-1)
 @click.option("--successor", metavar="CODE", help="The item that people use instead.")
 @click.option("--demo", is_flag=True, help="Withdraw all items that have come with a release.")
-def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
+@click.option("--dry-run", is_flag=True, help="Only count the bookings that would be cancelled.")
+def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool, dry_run: bool) -> None:
     """Withdraw service items: nobody finds or files them any more.
 
     Their cases and certificates go on. Owners of drafts are notified, and the page of each item names its successor.
@@ -134,17 +136,25 @@ def withdraw(codes: tuple[str, ...], successor: str | None, demo: bool) -> None:
     if not codes and not demo:
         raise click.UsageError("name the codes of the items, or use --demo")
     database, now = cases_database(), datetime.now(UTC)
-    cache.published(database)
+    published = cache.published(database)
     lines = []
     try:
         with database.transaction() as session:
             selected = [*codes, *(store.list_still_shipped(session) if demo else ())]
+            items = withdrawal.require_items(published, selected)
+            bookings = count_bookings_of(session, [item.code for item in items])
+            if dry_run:
+                for item in items:
+                    click.echo(f"{item.code}: bookings that would be cancelled: {bookings[item.code]:,}")
+                return
             for before, after in withdrawal.withdraw(session, selected, successor, now):
                 instead = after.description[WITHDRAWN].get("successor")
                 what = "withdrawn" + (f", successor {instead}" if instead else "")
                 note_change(session, "item", after.code, what)
                 owners = 0 if before.is_withdrawn else notify_of_withdrawal(session, after.code, instead, now)
                 lines.append(f"{after.code}: {what}" + (f"; owners of drafts notified: {owners:,}" if owners else ""))
+                if bookings[after.code]:
+                    lines[-1] += f"; bookings being cancelled, with a notification: {bookings[after.code]:,}"
     except BrokenCatalogue as broken:
         refuse(map(str, broken.errors), "withdrawn")
     click.echo(

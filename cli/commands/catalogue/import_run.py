@@ -38,7 +38,10 @@ class CheckedList:
 
         translate = CATALOGUES[current_language()]
         names = {code: kind.name for code, kind in self.plan.links.types.items()}
-        return [describe_difference(one.kind, one.before, one.after, names, translate) for one in self.differences]
+        return [
+            describe_difference(one.kind, one.before, one.after, names, translate, one.bookings)
+            for one in self.differences
+        ]
 
     @property
     def digest(self) -> str:

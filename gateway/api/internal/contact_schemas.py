@@ -36,6 +36,10 @@ class StandingQuestion(Body):
     numbers: list[Code] = Field(min_length=1, max_length=100)
 
 
+class BookingsQuestion(Body):
+    bookings: list[Code] = Field(min_length=1, max_length=100, description="the ids of the bookings")
+
+
 class CaseLettersQuestion(Body):
     numbers: list[Code] = Field(min_length=1, max_length=100)
     printer: Printer

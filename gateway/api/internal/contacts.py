@@ -10,6 +10,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import ContactsActor, Services
 from gateway.api.internal.contact_schemas import (
+    BookingsQuestion,
     CaseLettersQuestion,
     ContactsQuestion,
     GoneEndpoints,
@@ -24,6 +25,7 @@ from gateway.api.router_factory import make_router
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
+from onehall.contracts.authorization import Target, is_represented_by
 
 router = make_router("contacts")
 
@@ -65,6 +67,24 @@ async def list_standing(services: Services, actor: ContactsActor, question: Stan
     if messages:
         found |= await services.by(actor).call(rating.list_message_standing, messages)
     return JSONResponse(found)
+
+
+@router.post("/contacts/bookings", response_model=dict[str, dict[str, Any]])
+async def list_booking_notices(services: Services, actor: ContactsActor, question: BookingsQuestion) -> Response:
+    """Get what messages say about bookings: address, code, documents and other times. `agent` has booked for the
+    holder, and is only named while their mandate or membership covers the booking."""
+    try:
+        sources = await services.by(actor).call(cases.get_booking_notices, question.bookings)
+    except UnknownMethod:
+        # Version skew with 0.5: its `cases` lacks the method, and the mail then only links to the booking.
+        return JSONResponse({})
+    notices = {booking: source["notice"] for booking, source in sources.items()}
+    if agents := sorted({notice["agent"] for notice in notices.values() if notice["agent"]}):
+        principals = await services.by(actor).call(identity.get_principals, agents)
+        for booking, notice in notices.items():
+            if not is_represented_by(principals.get(notice["agent"] or "", ()), Target(**sources[booking]["target"])):
+                notice["agent"] = None
+    return JSONResponse(notices)
 
 
 @router.post("/contacts/cases/letters", response_model=dict[str, str])

@@ -137,7 +137,7 @@ async def begin_acting(page: ThisPage, mandate: str) -> Response:
         return RedirectResponse(f"{PAGE}?told=over", 303)
     where = f"/cases/{acting.number}" if acting.number else f"/items/{acting.item}" if acting.item else "/cases"
     next_url = local_path(page.request.query_params.get("next"))
-    response = RedirectResponse(next_url if next_url.startswith(("/cases/", "/joint/")) else where, 303)
+    response = RedirectResponse(next_url if next_url.startswith(("/cases/", "/joint/", "/bookings/")) else where, 303)
     page.cookies.set(response, ACTING, mandate)
     page.cookies.delete(response, CHOSE_COMPANY)
     return response

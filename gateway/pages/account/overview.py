@@ -7,6 +7,7 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.pages.halls import own_bookings
 from gateway.web.page import ThisPage
 
 router = APIRouter(prefix="/account")
@@ -45,4 +46,4 @@ async def go_to_account() -> Response:
 @router.get("/")
 async def show_account(page: ThisPage) -> Response:
     _ = page.signed_in
-    return page.render("account/overview.html", groups=GROUPS)
+    return page.render("account/overview.html", groups=GROUPS, booked_today=await own_bookings.load_today(page))

@@ -14,6 +14,7 @@ from gateway.pages.auth.oauth_client_flow import APP_CLIENT, begin, finish
 from gateway.pages.auth.sign_in import Level
 from gateway.pages.auth.sign_out_cleanup import sign_out_of
 from gateway.pages.auth.signed_out import show_end
+from gateway.pages.halls import own_bookings
 from gateway.pages.home import index
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import ThisPage
@@ -45,7 +46,7 @@ async def show_start(page: ThisPage, filters: index.Filters) -> Response:
 @router.get("/me")
 async def show_me(page: ThisPage) -> Response:
     """The tab about the person: their applications, their account, and the scanner for codes."""
-    return page.render("app/me.html")
+    return page.render("app/me.html", booked_today=await own_bookings.load_today(page))
 
 
 @router.get("/scan")

@@ -12,11 +12,11 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import directory_errors
 from gateway import city
-from gateway.city_workbook.impact_report import describe_impact
+from gateway.city_workbook.impact_report import describe_bookings, describe_impact
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
 from gateway.rpc_methods import cases, identity
-from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText, matches
@@ -100,6 +100,27 @@ class Editor:
         revision = revision or self.directory.revision
         result = await self.page.call_as_oneself(cases.change_directory, change, revision, in_use, dry_run)
         return {error["field"]: self._message_of(error) for error in result["errors"]}
+
+    async def ask_about_bookings(self, hall: Entry, posted: FormData) -> Response | None:
+        """Return the page that shows the bookings which saving this hall affects, unless there is nothing to ask."""
+        if is_confirmed(posted) or not self.entries.get(hall["code"], {}).get("lines"):
+            return None
+        page = self.page
+        change = DirectoryChange(put=cast("Directory", {**empty_directory(), "halls": [hall]}), delete={})
+        nobody = InUse(departments=[], halls=[])
+        result = await page.call_as_oneself(cases.change_directory, change, self.directory.revision, nobody, True)
+        affected = describe_bookings(result, page.translate)
+        if not affected:
+            return None
+        question = Confirmation(
+            title=page.translate("booking.change-ask"),
+            ends=[f"{about} — {text}" for about, text in affected],
+            button=page.translate("booking.change-save"),
+            keep=page.translate("booking.change-back"),
+            action_url=page.request.url.path,
+            fields=fields_of(posted),
+        )
+        return render_confirmation(page, question)
 
     async def change_after_preview(
         self, entry: Entry, action: str, change: DirectoryChange, posted: FormData
@@ -201,7 +222,9 @@ async def _save(editor: Editor, code: str, posted: FormData) -> Response:
             field = "code" if form.typed.get("code") else "department" if kind == "offices" else "name"
             faults[field] = translate("entries.exists", name=editor.directory.name_of(kind, entry["code"]))
             return editor.render_form(before, form, faults, understood)
-    is_checked_only = bool(faults or form.theirs) or text_in(posted, "action") == "check"
+    is_checked_only = bool(faults or form.theirs) or text_in(posted, "action") == "check" or is_cancelled(posted)
+    if not is_checked_only and (question := await editor.ask_about_bookings(entry, posted)):
+        return question
     faults = await editor.change(entry, dry_run=is_checked_only) | faults
     if faults or is_checked_only:
         return editor.render_form(before, form, faults, understood)
@@ -249,7 +272,7 @@ async def _delete(editor: Editor, entry: Entry, is_sure: bool) -> Response:
     faults = await editor.change(delete=code, dry_run=not is_sure)
     if is_sure and not faults:
         return await editor.done("restored" if is_shipped else "deleted", code)
-    # a hall whose lines have bookings cannot be closed either
+    # closing a hall that has bookings cancels them, so it is not offered in passing
     if faults and ("lines" in faults or entry.get("closed") or editor.directory.is_read_only):
         return editor.render_form(entry, faults={"": " ".join(faults.values())})
     action = "close" if faults else "restore" if is_shipped else "delete"

@@ -14,6 +14,7 @@ from gateway import city
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
+from gateway.web.confirm_page import is_cancelled
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.item_choices import ItemChoices, item_choices
 from gateway.web.page import Page, ThisPage, text_in
@@ -48,7 +49,11 @@ async def save_line(page: ThisPage, code: str) -> Response:
         return _render(editor, hall, 422, posted, page.translate(f"entries.unread-{hours.problem}", text=hours.unread))
     else:
         change = {"lines": [*others, _line_in(posted) | {"opening": hours.opening}]}
+    if is_cancelled(posted):
+        return _render(editor, hall, 200, posted)
     try:
+        if question := await editor.ask_about_bookings(hall | change, posted):
+            return question
         faults = await editor.change(hall | change, revision=revision_in(posted))
     except TextChanged:
         return _render(editor, hall, 412, posted, page.translate("lines.changed"))
@@ -74,7 +79,11 @@ async def save_line_services(page: ThisPage, code: str, letter: str) -> Response
     line = _require_line(hall, letter)
     chosen = list(map(str, posted.getlist("items")))
     lines = [other | {"items": chosen} if other is line else other for other in hall["lines"]]
+    if is_cancelled(posted):
+        return await _render_services(editor, hall, line, chosen)
     try:
+        if question := await editor.ask_about_bookings(hall | {"lines": lines}, posted):
+            return question
         faults = await editor.change(hall | {"lines": lines}, revision=revision_in(posted))
     except TextChanged:
         return await _render_services(editor, hall, line, chosen, 412, page.translate("lines.changed"))

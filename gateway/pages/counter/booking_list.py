@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway import city
+from gateway.masking import mask_name
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
+from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import typed
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
+from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD, Caller, ExpectedVisit
 from onehall.contracts.responses.queue_tickets import TicketView
 
 router = APIRouter(prefix="/hall/bookings")
@@ -22,15 +29,43 @@ router = APIRouter(prefix="/hall/bookings")
 @router.get("")
 async def show_booked_day(page: ThisPage, day: SearchText = "") -> Response:
     try:
-        return _show(page, booked=await page.call(cases.get_booked_day, day))
+        booked = await page.call(cases.get_booked_day, day)
     except InvalidInput:
         return _show(page, page.translate("booking.fault-day", days=DAYS_AHEAD))
+    names: dict[str, str] = {}
+    if subjects := _list_parties(booked["bookings"]):
+        # Version skew with 0.5: its `identity` lacks the method. The list is of use without names.
+        with suppress(UnknownMethod, ServiceUnavailable):
+            names = (await page.call(identity.get_visitor_names, subjects))["names"]
+    return _show(page, booked=booked, names=names)
+
+
+@router.post("/find")
+async def find_bookings(page: ThisPage) -> Response:
+    """This changes nothing. It is a POST so that no name or number gets into a URL."""
+    search = text_in(await page.form(), "who")[:100]
+    visits = await page.call(cases.get_expected_visits)
+    people = await page.call(identity.get_visitor_names, _list_parties(visits), search)
+    accounts = set(people["found"])
+    found = [
+        visit
+        for visit in visits
+        if accounts.intersection(_list_parties([visit])) or _is_caller(visit.get("caller"), search)
+    ]
+    return _show(page, found=found, names=people["names"], search=search)
+
+
+@router.post("/{booking}/told")
+async def record_caller_told(page: ThisPage, booking: str) -> Response:
+    await page.form()
+    await page.call(cases.record_caller_told, booking)
+    return RedirectResponse(router.prefix, 303)
 
 
 @router.post("")
 async def check_in(page: ThisPage) -> Response:
     try:
-        return _show(page, ticket=await _check_in(page, text_in(await page.form(), "person")))
+        return _show(page, arrived=await _check_in(page, text_in(await page.form(), "person")))
     except NotFound:
         return _show(page, page.translate("booking.fault-unknown"))
     except ActionNotAllowed:
@@ -58,6 +93,7 @@ async def confirm_closing(page: ThisPage, day: SearchText = "") -> Response:
 async def close_day(page: ThisPage, day: SearchText = "") -> Response:
     await page.form()
     await page.call(cases.close_hall_day, day)
+    await city.refresh(page.rpc)
     return RedirectResponse(f"{router.prefix}?day={day}", 303)
 
 
@@ -65,6 +101,7 @@ async def close_day(page: ThisPage, day: SearchText = "") -> Response:
 async def reopen_day(page: ThisPage, day: SearchText = "") -> Response:
     await page.form()
     await page.call(cases.reopen_hall_day, day)
+    await city.refresh(page.rpc)
     return RedirectResponse(f"{router.prefix}?day={day}", 303)
 
 
@@ -72,10 +109,29 @@ async def _check_in(page: Page, entered: str) -> TicketView:
     code = typed.compact(entered)
     if code.isdecimal() and len(code) == CODE_DIGITS:
         return await page.call(cases.check_in, page.actor.hall or "", code)
-    accounts = await page.call(identity.find_applicants, card_reader.number_in(entered))
-    return await page.call(cases.check_in_person, accounts)
+    number = card_reader.number_in(entered)
+    try:
+        holder = await page.call(identity.find_card_holder, number)
+        return await page.call(cases.check_in_person, holder["accounts"], holder["principals"])
+    except UnknownMethod:
+        # Version skew with 0.5: its services find only the person's own bookings.
+        return await page.call(cases.check_in_person, await page.call(identity.find_applicants, number))
 
 
-def _show(page: Page, fault: str = "", booked: object = None, ticket: TicketView | None = None) -> Response:
-    status = 422 if fault else 200
-    return render(page, "counter/booked_day.html", status=status, fault=fault, booked=booked, arrived=ticket)
+def _list_parties(visits: Sequence[ExpectedVisit]) -> list[str]:
+    return sorted({subject for visit in visits for subject in (visit.get("account"), visit.get("agent")) if subject})
+
+
+def _is_caller(caller: Caller | None, search: str) -> bool:
+    wanted = typed.compact(search).casefold()
+    if not (caller and wanted):
+        return False
+    return (
+        wanted == typed.compact(caller["name"]).casefold()
+        or wanted.replace("-", "").removeprefix("+86") == caller["phone"]
+    )
+
+
+def _show(page: Page, fault: str = "", **values: Any) -> Response:
+    values = {"booked": None, "arrived": None, "found": None, "search": "", "mask_name": mask_name} | values
+    return render(page, "counter/booked_day.html", status=422 if fault else 200, fault=fault, **values)

@@ -11,6 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START, without_visit
 from gateway.problems import describe_error
@@ -56,7 +57,7 @@ async def act_for_absent(page: ThisPage) -> Response:
         return _show(page, 429, {"id_number": page.word("hall-fault", "limited")}, name)
     if page.signed_in.actor.is_absent:
         await page.request.app.state.visits.end(page.signed_in.secret)
-    response = RedirectResponse(START, 303)
+    response = RedirectResponse(await queue.begin_serving(page, secret) or START, 303)
     page.cookies.set(response, VISIT, secret)
     page.cookies.set(response, MESSENGER, messenger_visit)
     return response

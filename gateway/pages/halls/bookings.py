@@ -2,50 +2,72 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
+from gateway.pages.halls import own_bookings
 from gateway.pages.halls.calendar_file import calendar_file
+from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases, identity
+from gateway.usecases.halls import find_hall
 from gateway.web.confirm_page import Confirmation, render_confirmation
+from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
-from onehall.contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail
+from onehall.contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail, Caller, FreeTimes
 
 router = APIRouter()
+
+
+@router.get("/halls/{hall}/book")
+async def choose_service_to_book(page: ThisPage, hall: str, q: SearchText = "") -> Response:
+    code = find_hall(hall)["code"]
+    try:
+        found = await page.rpc.call(cases.get_bookable_items, code, q)
+    except UnknownMethod:
+        # Version skew with 0.5: its `cases` lacks the method. Each service's page has the button, too.
+        return RedirectResponse(f"{page.channel.base}/?q=", 303)
+    return page.render("halls/bookable_items.html", hall=code, q=q, found=found)
 
 
 @router.get("/items/{code}/book")
 async def show_times(page: ThisPage, code: str, hall: SearchText = "", day: SearchText = "") -> Response:
     _ = page.signed_in
-    return await _times(page, code, hall, day)
+    return await _times(page, code, hall, day, "")
 
 
 @router.post("/items/{code}/book")
 async def book_time(page: ThisPage, code: str) -> Response:
     posted = await page.form()
     hall, time, caller = (text_in(posted, name)[:100].strip() for name in ("hall", "starts_at", "caller"))
+    contact = Caller(name=text_in(posted, "caller_name")[:200], phone=text_in(posted, "caller_phone")[:100])
+    entered = {"typed_caller": caller, "contact": contact, "chosen": time}
     try:
         if not _clerks_hall(page):
             booking = await page.call(cases.book_time, code, hall, time, **_origin(page))
-        elif (account := await _account_of(page, caller)) or not caller:
+        elif account := await _account_of(page, caller):
             booking = await page.call(cases.book_for_caller, code, time, account)
+        elif contact["name"] or contact["phone"]:
+            booking = await page.call(cases.book_for_caller, code, time, None, contact)
+        elif caller:
+            return await _times(page, code, hall, time[:10], "caller", **entered)
         else:
-            return await _times(page, code, hall, time[:10], "caller", typed_caller=caller, chosen=time)
+            booking = await page.call(cases.book_for_caller, code, time, None)
     except (ActionNotAllowed, InvalidInput) as error:
-        return await _times(page, code, hall, time[:10], _fault(error), typed_caller=caller)
+        return await _times(page, code, hall, time[:10], _fault(error), **entered)
     return RedirectResponse(_url(page, booking), 303)
 
 
 @router.get("/bookings")
 async def list_bookings(page: ThisPage) -> Response:
-    return render(page, "halls/bookings.html", bookings=await page.call(cases.get_own_bookings))
+    listed = [own_bookings.describe(page, booking) for booking in await own_bookings.load(page)]
+    return render(page, "halls/bookings.html", bookings=listed)
 
 
 @router.get("/bookings/{booking}")
@@ -54,7 +76,7 @@ async def show_booking(page: ThisPage, booking: str) -> Response:
     return render(page, "halls/booking.html", booking=found, qr=inline_svg(found["code"]))
 
 
-@router.get("/bookings/{booking}/calendar")
+@router.get("/bookings/{booking}/calendar", dependencies=[MayBeSaved])
 async def download_booking(page: ThisPage, booking: str) -> Response:
     found = await page.call(cases.get_booking, booking)
     if found["state"] != "booked":
@@ -106,22 +128,44 @@ def render(page: Page, template: str, **values: Any) -> Response:
     return page.render(template, time_text=lambda moment: time_text(page, moment), **values)
 
 
-async def _times(page: Page, item: str, hall: str, day: str, fault: str = "", **values: Any) -> Response:
+async def _times(page: Page, item: str, hall: str, day: str, fault: str, **values: Any) -> Response:
     own_hall = _clerks_hall(page)
     offer = await page.call(cases.get_free_times, item, own_hall or hall, day, page.district.code)
     fixed = own_hall or (hall if "moving" in values else None)
     if fixed:
         offer["halls"] = [fixed] if offer["hall"] == fixed else []
-    defaults = {"moving": None, "typed_caller": "", "chosen": "", "is_clerk": bool(own_hall), "origin": _origin(page)}
-    values = defaults | values
+    return _render_times(page, offer, fault, **values)
+
+
+def _render_times(page: Page, offer: FreeTimes, fault: str, **values: Any) -> Response:
+    values = {"moving": None, "typed_caller": "", "contact": Caller(name="", phone=""), "chosen": ""} | values
+    values |= {"is_clerk": bool(_clerks_hall(page)), "origin": _origin(page), "strip": _list_days(page, offer["days"])}
     limits = {"days": DAYS_AHEAD, "most": MAX_OPEN}
     return render(page, "halls/book.html", status=409 if fault else 200, offer=offer, fault=fault, **limits, **values)
+
+
+def _list_days(page: Page, free: list[str]) -> list[dict[str, str]]:
+    """Return all days from the first free one to the last, so that the strip reads like a calendar."""
+    if not free:
+        return []
+    first = date.fromisoformat(free[0])
+    days = [first + timedelta(days=ahead) for ahead in range((date.fromisoformat(free[-1]) - first).days + 1)]
+    translate = page.translate
+    return [
+        {"iso": day.isoformat(), "weekday": translate.weekday(day), "name": translate.day_of_month(day)} for day in days
+    ]
 
 
 async def _other_times(page: Page, found: BookingDetail, day: str, fault: str = "") -> Response:
     if found["state"] != "booked":
         return RedirectResponse(_url(page, found["id"]), 303)
-    return await _times(page, found["item"], found["hall"], day or (found["starts_at"] or "")[:10], fault, moving=found)
+    day = day or (found["starts_at"] or "")[:10]
+    try:
+        offer = await page.call(cases.get_other_times, found["id"], day)
+    except UnknownMethod:
+        # Version skew with 0.5: its `cases` lacks the method.
+        return await _times(page, found["item"], found["hall"], day, fault, moving=found)
+    return _render_times(page, offer, fault, moving=found)
 
 
 async def _account_of(page: Page, caller: str) -> str | None:
@@ -141,7 +185,9 @@ def _clerks_hall(page: Page) -> str | None:
 
 
 def _fault(error: ActionNotAllowed | InvalidInput) -> str:
-    return str(error.args[1]) if isinstance(error, ActionNotAllowed) else "time"
+    if isinstance(error, ActionNotAllowed):
+        return str(error.args[1])
+    return {"/caller/phone": "phone", "/caller/name": "name"}.get(error.args[0][0]["pointer"], "time")
 
 
 def _url(page: Page, booking: str) -> str:

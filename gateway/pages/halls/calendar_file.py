@@ -22,13 +22,16 @@ def calendar_file(booking: BookingDetail, hall: Hall | None, translate: Catalogu
     lines = (
         *("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//OneHall//Bookings//EN", "BEGIN:VEVENT"),
         f"UID:{booking['id']}",
+        f"SEQUENCE:{booking.get('moves', 0)}",
         f"DTSTAMP:{clock.now().astimezone(UTC):%Y%m%dT%H%M%SZ}",
         f"DTSTART:{datetime.fromisoformat(booking['starts_at'] or '').astimezone(UTC):%Y%m%dT%H%M%SZ}",
         f"DURATION:PT{booking['minutes']}M",
         _text("SUMMARY", translate.pick(booking["item_name"])),
         _text("LOCATION", " ".join(place)),
         _text("DESCRIPTION", "\n".join(notes)),
-        *("END:VEVENT", "END:VCALENDAR", ""),
+        *("BEGIN:VALARM", "ACTION:DISPLAY", "TRIGGER:-PT1H"),
+        _text("DESCRIPTION", translate.pick(booking["item_name"])),
+        *("END:VALARM", "END:VEVENT", "END:VCALENDAR", ""),
     )
     return "\r\n".join(lines)
 

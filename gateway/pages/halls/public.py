@@ -9,6 +9,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from chassis.domain.opening_hours import format_clauses
+from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
 from gateway import city
 from gateway.cache import TimedCache
@@ -17,7 +18,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches
-from onehall.contracts.city import Hall
+from onehall.contracts.city import Hall, empty_directory
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.hall_board import HallWaits
 
@@ -66,7 +67,9 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         return page.render("halls/closed.html", hall=found)
     waits = await _waits(page, hall) if found.get("lines") else None
     if waits and "opening" in found:
-        closed = [*found["opening"].get("closed", []), *([day, day] for day in waits["closed_days"])]
+        # release 0.5 did not enter a clerk's closure in the directory
+        closed = list(found["opening"].get("closed", []))
+        closed += [[day, day] for day in waits["closed_days"] if not any(start <= day <= end for start, end in closed)]
         found = found.copy()
         found["opening"] = {"periods": found["opening"]["periods"], "closed": sorted(closed)}
     calendars = await calendars_of(page.rpc, [found])
@@ -80,11 +83,21 @@ async def show_hall(page: ThisPage, hall: str) -> Response:
         unknown_year=calendar and next((day.year for day in (today, last) if not calendar.knows(day.year)), None),
         usual=_usual_hours(found, page, today),
         waits=waits,
+        closed_days=_closed_days(found, page, today),
         map_url=map_url_of(found),
         departments=[
             (each, city.current().office(each["code"], found["region"][:6])) for each in departments_at(found)
         ],
     )
+
+
+def _closed_days(hall: Hall, page: Page, today: date) -> list[str]:
+    """A hall without hours of its own is closed on the days on which all its lines are."""
+    if "opening" in hall:
+        return []
+    indexed = Places.of({**empty_directory(), "halls": [hall]}).halls[hall["code"]]
+    days = (today + timedelta(days=ahead) for ahead in range(DAYS_SHOWN))
+    return [page.translate.short_day(day) for day in days if indexed.is_closed_on(day)]
 
 
 async def _waits(page: Page, hall: str) -> HallWaits | None:

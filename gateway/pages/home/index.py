@@ -4,6 +4,7 @@ results."""
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
@@ -13,11 +14,14 @@ from fastapi.exceptions import RequestValidationError
 from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import Overview
 from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
+from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
+from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
@@ -152,16 +156,30 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
     guide = await _sections(page)
     if page.visitor is None:
         return page.render("home/home.html", todos=None, is_staff=False, guide=guide)
-    age = page.visitor.age
     memberships = company_todos.list_other_memberships(page)
-    overview = company_todos.call_with(
-        memberships, lambda **more: page.call(cases.get_overview, age, district=district or None, **more)
-    )
+    overview = company_todos.call_with(memberships, lambda **more: _get_overview(page, **more))
     own, _ = await asyncio.gather(overview, page.count_unread())
     of_companies = company_todos.describe(memberships, own.get("companies"), page.channel.base)
     waiting = todo_links.with_urls(todo_links.one_for_each_case(own["waiting"]), page.channel.base)
     shown = own | {"waiting": waiting, "under_way": todo_links.without(waiting, own["under_way"])}
-    return page.render("home/home.html", todos=shown, of_companies=of_companies, is_staff=is_staff(page), guide=guide)
+    today = own_bookings.describe_today(page, own.get("bookings", ()))
+    return page.render(
+        "home/home.html",
+        todos=shown,
+        booked_today=today,
+        of_companies=of_companies,
+        is_staff=is_staff(page),
+        guide=guide,
+    )
+
+
+async def _get_overview(page: Page, **more: Any) -> Overview:
+    more["district"] = page.district.code or None
+    if relatives := own_bookings.list_relatives(page):
+        # Version skew with 0.5: its `cases` does not know the parameter.
+        with suppress(UnknownMethod):
+            return await page.call(cases.get_overview, page.signed_in.age, relatives=relatives, **more)
+    return await page.call(cases.get_overview, page.signed_in.age, **more)
 
 
 async def _sections(page: Page) -> CachedSections:

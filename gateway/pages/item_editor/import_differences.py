@@ -11,7 +11,7 @@ from onehall.contracts.responses.guide_import import Kind, WordedChange, WordedD
 
 
 def describe_difference(
-    kind: Kind, before: Description, after: Description, names: Description, translate: Catalogue
+    kind: Kind, before: Description, after: Description, names: Description, translate: Catalogue, bookings: int = 0
 ) -> WordedDifference:
     item = after or before
     changes = []
@@ -21,6 +21,8 @@ def describe_difference(
             for change in list_changes(_as_listed(before), _as_listed(after), names, translate)
             if not change.is_translation
         ]
+    if bookings:
+        changes.append(WordedChange(label=translate("booking.after-withdrawal"), before=str(bookings), after="0"))
     return {
         "kind": kind,
         "code": item["code"],

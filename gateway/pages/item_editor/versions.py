@@ -37,11 +37,14 @@ async def withdraw_or_restore_item(page: ThisPage, code: str) -> Response:
     posted, home, t = await page.form(), f"/department/items/{code}", page.translate
     is_withdrawn = text_in(posted, "do") != "restore"
     if is_withdrawn and not is_confirmed(posted):
-        draft = await page.call_as_oneself(cases.get_item_draft, code, check=False)
+        found = await page.call_as_oneself(cases.get_item_versions, code, 1)
+        ends = [t("versions.withdraw-ends")]
+        if count := found.get("bookings"):
+            ends.append(t("booking.withdrawal-cancels", count=count))
         question = Confirmation(
             title=t("versions.withdraw-sure"),
-            about=t.pick(draft["source"].get("name")),
-            ends=[t("versions.withdraw-ends")],
+            about=t.pick(found["draft"]["source"].get("name")),
+            ends=ends,
             button=t("versions.withdraw"),
             keep=t("versions.keep"),
             action_url=f"{home}/withdrawal",

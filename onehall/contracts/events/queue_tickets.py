@@ -11,8 +11,9 @@ from onehall.contracts.events.base import Event
 class TicketChanged(Event):
     """There is news of somebody's booking in a hall.
 
-    `change` is `booked`, `moved`, `cancelled`, `tomorrow`, `hall-closed`, `near` or `called`. `starts_at` is the booked
-    time in the hall's time zone. It, `queue_number` and `counter` are `-` if the ticket has none.
+    `change` is `booked`, `moved`, `cancelled`, `tomorrow`, `hall-closed`, `unavailable`, `withdrawn`, `relocated`,
+    `near` or `called`. `starts_at` is the booked time in the hall's time zone, and `agent` has booked for `account`.
+    They, `queue_number` and `counter` are `-` if the ticket has none.
     """
 
     type = "ticket.changed"
@@ -29,6 +30,7 @@ class TicketChanged(Event):
     starts_at: str
     queue_number: str
     counter: str
+    agent: str = "-"
 
     @property
     def subject(self) -> str:

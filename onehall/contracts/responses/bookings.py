@@ -2,13 +2,45 @@
 
 from __future__ import annotations
 
-from typing import Final, TypedDict
+from typing import Any, Final, NotRequired, TypedDict
 
 from onehall.contracts.city import Text
 
 DAYS_AHEAD: Final = 14
 MAX_OPEN: Final = 3
 CODE_DIGITS: Final = 10
+MAX_CALLER_NAME: Final = 50
+
+
+class Principal(TypedDict):
+    """A person or company for whom somebody may act now. With neither `items` nor `case`, they may in everything."""
+
+    account: str
+    items: list[str]
+    case: str | None
+
+
+class CardHolder(TypedDict):
+    accounts: list[str]
+    principals: list[Principal]
+
+
+class VisitorNames(TypedDict):
+    """The `names` of persons are masked. `found` are the accounts that a search has matched."""
+
+    names: dict[str, str]
+    found: list[str]
+
+
+class Caller(TypedDict):
+    name: str
+    phone: str
+
+
+class BookableItem(TypedDict):
+    code: str
+    name: Text
+    region: str
 
 
 class FreeTimes(TypedDict):
@@ -27,7 +59,7 @@ class FreeTimes(TypedDict):
 
 
 class Booking(TypedDict):
-    """`number` is given on arrival."""
+    """`number` is given on arrival. `conflict` says why the hall has cancelled it."""
 
     id: str
     hall: str
@@ -38,6 +70,19 @@ class Booking(TypedDict):
     state: str
     number: str | None
     has_account: bool
+    account: NotRequired[str | None]
+    conflict: NotRequired[str | None]
+
+
+class OwnBooking(Booking):
+    code: NotRequired[str]
+
+
+class ExpectedVisit(Booking):
+    """A row of the clerks' list."""
+
+    agent: NotRequired[str | None]
+    caller: NotRequired[Caller | None]
 
 
 class BookedDocument(TypedDict):
@@ -56,10 +101,33 @@ class BookingDetail(Booking):
     draft: str | None
     case: str | None
     documents: list[BookedDocument]
+    moves: NotRequired[int]
+    caller: NotRequired[Caller | None]
 
 
 class BookedDay(TypedDict):
+    """`to_call` are the callers of all days who have not yet been told of a change."""
+
     hall: str
     day: str
     is_closed: bool
-    bookings: list[Booking]
+    bookings: list[ExpectedVisit]
+    to_call: NotRequired[list[ExpectedVisit]]
+
+
+class BookingNotice(TypedDict):
+    """What a message says beyond its event. `other_times` are free ones near a time that the hall has cancelled."""
+
+    account: str
+    agent: str | None
+    address: Text | None
+    code: str
+    documents: list[BookedDocument]
+    other_times: list[str]
+
+
+class NoticeSource(TypedDict):
+    """`target` has the fields of `authorization.Target`, which the agent's mandate has to cover."""
+
+    notice: BookingNotice
+    target: dict[str, Any]

@@ -86,6 +86,7 @@ class ItemReview(TypedDict):
     awaited: list[str]
     scheduled: NotRequired[list[ScheduledChange]]
     removed_regions: NotRequired[list[str]]
+    bookings: NotRequired[int]
 
 
 class ItemVersion(Comparison):
@@ -104,3 +105,4 @@ class ItemVersions(TypedDict):
     names: Names
     is_withdrawn: bool
     may_withdraw: bool
+    bookings: NotRequired[int]

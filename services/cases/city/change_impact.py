@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from chassis.domain.places import Places
+from chassis.util import clock
 from onehall.contracts.city import (
     KINDS,
     ChangeResult,
@@ -21,7 +22,9 @@ from onehall.contracts.city import (
 )
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import handovers
-from services.cases.city import directory_diff, directory_validation, store, succession, workload
+from services.cases.city import directory, directory_diff, directory_validation, store, succession, workload
+from services.cases.city.booking_impact import BookingImpact
+from services.cases.city.cross_region import city_directory
 from services.cases.city.edit_context import Editing
 from services.cases.city.entry_usage import Dependants
 
@@ -52,7 +55,19 @@ class Impact:
             result["usage"] = usage
         if unstaffed := self._list_unstaffed():
             result["unstaffed"] = unstaffed
+        if not result["errors"] and self.on_bookings and (bookings := self.on_bookings.preview()):
+            result["bookings"] = bookings
         return result
+
+    @cached_property
+    def on_bookings(self) -> BookingImpact | None:
+        """None if the change cannot affect a booking."""
+        changes_halls = any(difference["kind"] in ("halls", "regions") for difference in self.differences)
+        if not ((changes_halls or self.hands_over) and any(hall.get("lines") for hall in self.before["halls"])):
+            return None
+        before = city_directory.Places.of(directory.for_readers(self.before), self._successors_before)
+        after = city_directory.Places.of(directory.for_readers(self.after), self.successors)
+        return BookingImpact(self.editing, before, after, clock.now())
 
     def _list_errors(self) -> list[EntryError]:
         if self.hands_over and not handovers.can_hand_over(self.editing.session):

@@ -83,6 +83,8 @@ def change_directory(
         for item, department in moves.items():
             change_log.record(session, "item", item, f"moved to {department}", editing.author)
         result["revision"] = save_directory(editing, version, after, differences, in_use, impact.successors)
+        if impact.on_bookings:
+            impact.on_bookings.schedule_effects()
     return result
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from chassis.db.database import Session
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from onehall.contracts.city import Directory
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import directory
@@ -15,14 +16,15 @@ from services.cases.city.store import Version
 
 @dataclass(frozen=True, slots=True)
 class Editing:
-    """One transaction. The entrypoint has checked that `author` may edit. The last two fields are the settings
-    `ONEHALL_PLACES_FILE` and `ONEHALL_MESSAGE_DEPARTMENT`."""
+    """One transaction. The entrypoint has checked that `author` may edit. The last fields are from the settings
+    `ONEHALL_PLACES_FILE`, `ONEHALL_MESSAGE_DEPARTMENT` and `ONEHALL_CALENDAR_FILE`."""
 
     session: Session
     author: str
     catalogue: Catalogue
     places_file: Path | None = None
     front_office: str = ""
+    calendars: Calendars = WEEKDAYS_EVERYWHERE
 
     def directory_of(self, version: Version, more_departments: Iterable[str] = ()) -> Directory:
         """Return the directory that editors see in this version."""

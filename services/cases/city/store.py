@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -44,6 +45,9 @@ _OPEN_CASES = text(
     """  # noqa: S608
 )
 _BOOKED = text("SELECT hall, item, count(*) FROM tickets WHERE state = 'booked' GROUP BY hall, item")
+_OF_ITEMS = text(
+    "SELECT item, count(*) AS booked FROM tickets WHERE state = 'booked' AND item = ANY (:items) GROUP BY item"
+)
 _USES: dict[Kind, dict[str, str]] = {
     "regions": {
         "cases": "SELECT unnest(ARRAY[region, left(region, 6)]) FROM cases",
@@ -115,6 +119,14 @@ def count_open_cases(session: Session) -> Sequence[Any]:
 
 def count_bookings_by_item(session: Session) -> dict[tuple[str, str | None], int]:
     return {(hall, item): count for hall, item, count in session.execute(_BOOKED)}
+
+
+def count_bookings_of(session: Session, items: Collection[str]) -> Counter[str]:
+    """Count the bookings that withdrawing each of these items would cancel."""
+    counts: Counter[str] = Counter()
+    if items:
+        counts.update({row.item: row.booked for row in session.execute(_OF_ITEMS, {"items": list(items)})})
+    return counts
 
 
 def load_picture(session: Session, digest: str) -> bytes | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import Final
 
@@ -9,10 +10,12 @@ from sqlalchemy import ColumnElement
 
 from chassis.domain.places import Hall
 from chassis.domain.working_days import LOCAL, day_of
+from onehall.contracts.authorization import is_represented_by
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.responses.bookings import Principal
 from onehall.contracts.responses.queue_tickets import TicketView
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import bookings, store, tickets
+from services.cases.hall_queue import booking_parties, bookings, store, tickets
 from services.cases.hall_queue.forecast import LATE
 
 EARLY: Final = timedelta(minutes=30)
@@ -25,9 +28,21 @@ def check_in(tx: Transaction, hall: str, code: str) -> TicketView:
     return _arrive(tx, tickets.require_issuer(tx, hall), store.tickets.c.code == digits)
 
 
-def check_in_person(tx: Transaction, accounts: list[str]) -> TicketView:
-    """Check in the next booking of the person whose card a clerk has read."""
-    return _arrive(tx, tickets.require_clerk(tx), store.tickets.c.account.in_(accounts))
+def check_in_person(tx: Transaction, accounts: list[str], principals: Sequence[Principal] = ()) -> TicketView:
+    """Check in the next booking of the person whose card a clerk has read, or of somebody for whom they may act."""
+    hall = tickets.require_clerk(tx)
+    columns = store.tickets.c
+    holders = [*accounts, *(principal["account"] for principal in principals)]
+    found = store.find(tx.session, columns.account.in_(holders), columns.state.in_(_OPEN))
+    allowed = [
+        ticket
+        for ticket, target in booking_parties.load_targets(tx, found).items()
+        if ticket.account in accounts or is_represented_by(principals, target)
+    ]
+    # who has booked for today must not get the earlier booking of a colleague
+    today = [ticket for ticket in allowed if (ticket.hall, ticket.day) == (hall.code, day_of(tx.now))]
+    own = [ticket for ticket in today if ticket.account in accounts or ticket.agent in accounts]
+    return _arrive(tx, hall, columns.id.in_([ticket.id for ticket in own or allowed]))
 
 
 def _arrive(tx: Transaction, here: Hall, which: ColumnElement[bool]) -> TicketView:

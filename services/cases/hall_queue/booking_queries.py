@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import select
-
 from chassis.domain.working_days import LOCAL, day_of
-from onehall.contracts.authorization import Target, is_applicant
-from onehall.contracts.errors import InvalidInput, NotFound
+from onehall.contracts.actors import OWN_CLIENTS
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.questions.conditions import Condition
-from onehall.contracts.responses.bookings import BookedDay, BookedDocument, Booking, BookingDetail
+from onehall.contracts.responses.bookings import (
+    BookedDocument,
+    Booking,
+    BookingDetail,
+    FreeTimes,
+    OwnBooking,
+    Principal,
+)
 from services.cases.casework.case_file import get_case_file
 from services.cases.core import draft_access
 from services.cases.core import store as cases
@@ -22,34 +26,40 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.evidence.linked_documents import list_spared
 from services.cases.filing.drafts.queries import get_draft
-from services.cases.hall_queue import booking_times, store
-from services.cases.hall_queue.store import Ticket, hall_days, tickets
-from services.cases.hall_queue.tickets import require_clerk
+from services.cases.hall_queue import booking_parties, booking_times, store
+from services.cases.hall_queue.store import Ticket, tickets
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
 
-def get_own_bookings(tx: Transaction) -> list[Booking]:
-    """Return the actor's bookings from today on. A cancelled one is listed until its item is booked again."""
-    account = roles.applicant_of(tx.actor).subject
-    found = store.find(tx.session, tickets.c.account == account, tickets.c.day >= day_of(tx.now))
-    own = sorted(
-        _select_own(tx, [ticket for ticket in found if ticket.code]), key=lambda each: each.booked_at or tx.now
-    )
-    newest = {each.item: each for each in own}
-    return _views(tx, [each for each in own if each.state != "cancelled" or newest[each.item] is each])
+def get_own_bookings(tx: Transaction, principals: Sequence[Principal] = ()) -> list[OwnBooking]:
+    """Return the bookings of the actor and their `principals`, from today on. A cancelled one is listed until its item
+    is booked again. The gateway has `principals` from `identity`, as it has the actor."""
+    accounts = [roles.applicant_of(tx.actor).subject, *(principal["account"] for principal in principals)]
+    if principals and tx.actor.client not in OWN_CLIENTS:
+        raise NotPermitted("get_own_bookings")
+    coming = (tickets.c.account.in_(accounts), tickets.c.day >= day_of(tx.now), tickets.c.code.is_not(None))
+    own = booking_parties.select_own(tx, store.find(tx.session, *coming), principals)
+    own.sort(key=lambda ticket: ticket.booked_at or tx.now)
+    newest = {(ticket.account, ticket.item): ticket for ticket in own}
+    return [
+        {**view(tx, ticket), "code": ticket.code or ""}
+        for ticket in sort_by_time(tx, own)
+        if ticket.state != "cancelled" or newest[ticket.account, ticket.item] is ticket
+    ]
 
 
-def get_booked_day(tx: Transaction, day: str = "") -> BookedDay:
-    hall, known = require_clerk(tx).code, require_day(tx, day) if day else day_of(tx.now)
-    closed = select(hall_days.c.closed).where(hall_days.c.hall == hall, hall_days.c.day == known)
-    return {
-        "hall": hall,
-        "day": known.isoformat(),
-        "is_closed": bool(tx.session.execute(closed).scalar()),
-        "bookings": _views(tx, store.of_day(tx.session, hall, known, "booked")),
-    }
+def get_other_times(tx: Transaction, booking: str, day: str = "") -> FreeTimes:
+    """Return the times to which a booking can move."""
+    ticket = require_booking(tx, booking)
+    item = tx.catalogue.get(ticket.item)
+    line = booking_times.find_line_to_move(tx, ticket)
+    if line is None:
+        return booking_times.describe_offer(tx, item, [], None, [], day)
+    free = booking_times.free_times(tx, tx.places.halls[ticket.hall], line, booking_times.bookable_days(tx), ticket.id)
+    others = [time for time in free if time != ticket.starts_at]
+    return booking_times.describe_offer(tx, item, [ticket.hall], ticket.hall, others, day)
 
 
 def get_booking(tx: Transaction, booking: str) -> BookingDetail:
@@ -57,28 +67,34 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
     hall, item = tx.places.halls.get(ticket.hall), ticket.item or ""
     line = hall.lines.get(ticket.line) if hall else None
     detail: BookingDetail = {
-        **_view(tx, ticket),
+        **view(tx, ticket),
         "code": ticket.code or "",
         "minutes": line["minutes"] if line else 0,
         "is_own": _is_own(tx, ticket),
         "draft": None,
         "case": None,
         "documents": [],
+        "moves": ticket.moves,
+        "caller": booking_parties.decrypt_caller(tx, ticket),
     }
     # the draft may have been filed or deleted since
     with suppress(NotFound):
         if detail["is_own"] and ticket.case_number:
             filed = get_case_file(tx, ticket.case_number)
             detail["case"], detail["documents"] = ticket.case_number, _documents(filed["item"], filed["documents"])
-        elif detail["is_own"] and ticket.draft:
-            begun = get_draft(tx, ticket.draft)
-            detail["draft"], detail["documents"] = ticket.draft, _documents(begun["item"], begun["documents"])
+        elif detail["is_own"] and (draft := booking_parties.find_draft(tx, ticket)):
+            begun = get_draft(tx, draft)
+            detail["draft"], detail["documents"] = draft, _documents(begun["item"], begun["documents"])
     if not (detail["case"] or detail["draft"]) and item in tx.catalogue:
-        booked = tx.catalogue.get(item)
-        spared = [code for code, way in list_spared(tx, booked).items() if way != "certificate"]
-        spared += list_waived(booked.description, ticket.account or "")
-        detail["documents"] = _documents(booked.description, None, spared)
+        detail["documents"] = list_usual_documents(tx, ticket, list_spared(tx, tx.catalogue.get(item)))
     return detail
+
+
+def list_usual_documents(tx: Transaction, ticket: Ticket, spared: Mapping[str, str]) -> list[BookedDocument]:
+    """Return the documents of the booked item, without regard to a draft."""
+    description = tx.catalogue.get(ticket.item).description
+    codes = [code for code, way in spared.items() if way != "certificate"]
+    return _documents(description, None, [*codes, *list_waived(description, ticket.account or "")])
 
 
 def require_booking(tx: Transaction, booking: str) -> Ticket:
@@ -104,23 +120,7 @@ def find_own_case(tx: Transaction, number: str, item: str) -> Case | None:
 
 
 def _is_own(tx: Transaction, ticket: Ticket) -> bool:
-    return bool(_select_own(tx, [ticket]))
-
-
-def _select_own(tx: Transaction, found: Collection[Ticket]) -> list[Ticket]:
-    # only a mandate depends on the joint case in which a booking's case was filed
-    numbers = {ticket.case_number for ticket in found if ticket.case_number and tx.actor.mandate}
-    filed = cases.load_cases(tx.session, numbers)
-    own = []
-    for ticket in found:
-        if ticket.account is None:
-            continue
-        target = Target(ticket.account, ticket.item or "", ticket.case_number)
-        if case := filed.get(ticket.case_number or ""):
-            target = replace(target, joint=case.joint, joint_item=case.joint_item)
-        if is_applicant(tx.actor, target):
-            own.append(ticket)
-    return own
+    return bool(booking_parties.select_own(tx, [ticket]))
 
 
 def _documents(
@@ -143,11 +143,11 @@ def _documents(
     return documents
 
 
-def _views(tx: Transaction, found: Collection[Ticket]) -> list[Booking]:
-    return [_view(tx, each) for each in sorted(found, key=lambda each: (each.starts_at or tx.now, each.id))]
+def sort_by_time(tx: Transaction, found: Collection[Ticket]) -> list[Ticket]:
+    return sorted(found, key=lambda ticket: (ticket.starts_at or tx.now, ticket.id))
 
 
-def _view(tx: Transaction, ticket: Ticket) -> Booking:
+def view(tx: Transaction, ticket: Ticket) -> Booking:
     return {
         "id": ticket.id,
         "hall": ticket.hall,
@@ -158,4 +158,6 @@ def _view(tx: Transaction, ticket: Ticket) -> Booking:
         "state": ticket.state,
         "number": ticket.number,
         "has_account": ticket.account is not None,
+        "account": ticket.account,
+        "conflict": ticket.conflict,
     }

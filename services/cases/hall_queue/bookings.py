@@ -5,20 +5,26 @@ from __future__ import annotations
 import secrets
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from typing import Final
 
+from chassis.db.database import Session
 from chassis.domain.working_days import day_of
 from onehall.contracts.authorization import Target, is_applicant
+from onehall.contracts.city import BookingConflict
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.bookings import CODE_DIGITS, MAX_OPEN
+from onehall.contracts.responses.bookings import CODE_DIGITS, MAX_OPEN, Caller
+from services.cases.city import closed_days
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts import store as drafts
 from services.cases.filing.drafts.domain import REMINDED_BEFORE
 from services.cases.filing.drafts.queries import load_draft
-from services.cases.hall_queue import booking_notifications, booking_times, store
+from services.cases.hall_queue import booking_notifications, booking_parties, booking_times, store
 from services.cases.hall_queue.booking_queries import find_own_case, require_booking, require_day
 from services.cases.hall_queue.store import Ticket
 from services.cases.hall_queue.tickets import require_clerk
 from services.cases.rules.workflow import roles
+
+_CHANGE_OF_CONFLICT: Final = {"closed": "hall-closed", "withdrawn": "withdrawn"}
 
 
 def book(tx: Transaction, item: str, hall: str, starts_at: str, draft: str = "", case: str = "") -> str:
@@ -32,33 +38,58 @@ def book(tx: Transaction, item: str, hall: str, starts_at: str, draft: str = "",
         raise NotFound("draft", draft)
     if case and filed is None:
         raise NotFound("case", case)
-    return _add(tx, replace(_new(tx, item, hall, starts_at, account), draft=draft or None, case_number=case or None))
+    ticket = replace(_new(tx, item, hall, starts_at, account), agent=booking_parties.find_agent(tx))
+    return _add(tx, replace(ticket, draft=draft or None, case_number=case or None))
 
 
-def book_for_caller(tx: Transaction, item: str, starts_at: str, account: str | None = None) -> str:
-    """Book a time in the clerk's hall for somebody who phones. Without an account, they only have the code."""
-    return _add(tx, _new(tx, tx.catalogue.get(item).code, require_clerk(tx).code, starts_at, account))
+def book_for_caller(
+    tx: Transaction, item: str, starts_at: str, account: str | None = None, caller: Caller | None = None
+) -> str:
+    """Book a time in the clerk's hall for somebody who phones. Without an account, they may leave a number."""
+    ticket = _new(tx, tx.catalogue.get(item).code, require_clerk(tx).code, starts_at, account)
+    if caller and not account:
+        ticket = replace(ticket, caller=booking_parties.encrypt_caller(tx, ticket.id, caller))
+    return _add(tx, ticket)
 
 
 def move(tx: Transaction, booking: str, starts_at: str) -> None:
     found, moment = require_booking(tx, booking), _require_time(tx, starts_at)
+    if found.account:
+        # the booking may change its line, and an account has only one in each
+        drafts.lock_applicant(tx.session, found.account)
     _keep_draft(tx, found, moment)
     ticket = lock(tx, found, day_of(moment))
     if ticket.state != "booked":
         raise ActionNotAllowed("move_booking", "ended")
-    if ticket.starts_at != moment:
-        _require_free(tx, replace(ticket, day=day_of(moment), starts_at=moment))
-        ticket = store.change(tx.session, ticket, day=day_of(moment), starts_at=moment)
-        booking_notifications.notify(tx.session, ticket, "moved")
-        booking_notifications.plan_reminder(tx, ticket)
+    if ticket.starts_at == moment:
+        return
+    line = booking_times.find_line_to_move(tx, ticket)
+    if line is None:
+        raise ActionNotAllowed("move_booking", "no-line")
+    moved = replace(ticket, line=line["letter"], day=day_of(moment), starts_at=moment)
+    _require_free(tx, moved)
+    agent = ticket.agent or booking_parties.find_agent(tx)
+    moved = store.change(
+        tx.session, moved, line=moved.line, day=moved.day, starts_at=moment, moves=ticket.moves + 1, agent=agent
+    )
+    booking_notifications.notify(tx.session, moved, "moved")
+    booking_notifications.plan_reminder(tx, moved)
 
 
 def cancel(tx: Transaction, booking: str) -> None:
     ticket = lock(tx, require_booking(tx, booking))
     if ticket.state == "booked":
-        _cancel(tx, ticket, "cancelled")
+        store.change(tx.session, ticket, state="cancelled", ended_at=tx.now, needs_call=False)
+        booking_notifications.notify(tx.session, ticket, "cancelled")
     elif ticket.state != "cancelled":
         raise ActionNotAllowed("cancel_booking", "ended")
+
+
+def cancel_for_conflict(tx: Transaction, ticket: Ticket, conflict: BookingConflict) -> None:
+    """Cancel a booking whose day is locked. Its parties are notified, and a caller is listed for the clerks."""
+    needs_call = ticket.caller is not None
+    store.change(tx.session, ticket, state="cancelled", ended_at=tx.now, conflict=conflict, needs_call=needs_call)
+    booking_notifications.notify(tx.session, ticket, _CHANGE_OF_CONFLICT.get(conflict, "unavailable"))
 
 
 def close_day(tx: Transaction, day: str) -> None:
@@ -66,7 +97,7 @@ def close_day(tx: Transaction, day: str) -> None:
     hall, known = require_clerk(tx).code, require_day(tx, day)
     _set_closed(tx, hall, known, closed=True)
     for ticket in store.of_day(tx.session, hall, known, "booked"):
-        _cancel(tx, ticket, "hall-closed")
+        cancel_for_conflict(tx, ticket, "closed")
 
 
 def reopen_day(tx: Transaction, day: str) -> None:
@@ -143,7 +174,7 @@ def _require_free(tx: Transaction, ticket: Ticket) -> None:
     hall = tx.places.halls.get(ticket.hall)
     if hall is None or hall.is_closed or ticket.line not in hall.lines:
         raise ActionNotAllowed("book_time", "no-line")
-    if ticket.starts_at not in booking_times.free_times(tx, hall, hall.lines[ticket.line], [ticket.day]):
+    if ticket.starts_at not in booking_times.free_times(tx, hall, hall.lines[ticket.line], [ticket.day], ticket.id):
         raise ActionNotAllowed("book_time", "full")
 
 
@@ -160,13 +191,12 @@ def _unused_code(tx: Transaction) -> str:
             return code
 
 
-def _cancel(tx: Transaction, ticket: Ticket, change: str) -> None:
-    booking_notifications.notify(
-        tx.session, store.change(tx.session, ticket, state="cancelled", ended_at=tx.now), change
-    )
-
-
 def _set_closed(tx: Transaction, hall: str, day: date, *, closed: bool) -> None:
-    days = store.hall_days
-    store.lock_day(tx.session, hall, day)
-    tx.session.execute(days.update().where(days.c.hall == hall, days.c.day == day).values(closed=closed))
+    closed_days.set_closed(tx.session, hall, day, day_of(tx.now), tx.actor.subject, is_closed=closed)
+    mark_day(tx.session, hall, day, closed=closed)
+
+
+def mark_day(session: Session, hall: str, day: date, *, closed: bool) -> None:
+    """The mark holds at once, while replicas still load the directory. Release 0.5 stored only the mark."""
+    store.lock_day(session, hall, day)
+    session.execute(store.hall_days.update().filter_by(hall=hall, day=day).values(closed=closed))

@@ -4,6 +4,7 @@ counter has another by now. So a repeated press is harmless."""
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import timedelta
 from typing import Any, Final
 
 from sqlalchemy import Row, select, text
@@ -12,17 +13,15 @@ from chassis.domain.working_days import day_of
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.responses.queue_tickets import COUNTER_STATES, MAX_COUNTER, QueuedTicket, QueueView
 from services.cases.core.transaction import Transaction
-from services.cases.hall_queue import booking_notifications, counter_states, forecast, store
+from services.cases.hall_queue import booking_notifications, booking_parties, counter_states, forecast, store
 from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines
 from services.cases.hall_queue.line_schedule import require_line
 from services.cases.hall_queue.store import Day, Ticket, counters
 from services.cases.hall_queue.tickets import can_return, lock_today, require_clerk
 
 MAX_UPCOMING: Final = 10
+_SAME_VISIT: Final = timedelta(minutes=5)
 _OWN = select(counters).where(text("hall = :hall AND day = :day AND clerk = :clerk"))
-_OPEN_DRAFT = text(
-    "SELECT true FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant AND expires_at > :now"
-)
 
 
 def choose_counter(tx: Transaction, number: int, lines: list[str], takes_over: bool = False) -> None:
@@ -132,10 +131,7 @@ def begin_serving(tx: Transaction) -> str | None:
         return None
     if ticket.state == "called":
         store.change(tx.session, ticket, state="serving", serving_at=tx.now)
-    if ticket.account != actor.subject or not ticket.draft:
-        return None
-    is_open = tx.session.execute(_OPEN_DRAFT, {"id": ticket.draft, "applicant": actor.subject, "now": tx.now}).scalar()
-    return ticket.draft if is_open else None
+    return booking_parties.find_draft(tx, ticket)
 
 
 def _receive_holder(tx: Transaction, hall: str) -> Ticket | None:
@@ -145,10 +141,16 @@ def _receive_holder(tx: Transaction, hall: str) -> Ticket | None:
         tx.session,
         columns.hall == hall,
         columns.day == day_of(tx.now),
-        columns.state.in_(("booked", "waiting", "called", "serving")),
+        # an agent's own visit has ended the ticket, and the visit for its holder follows
+        columns.state.in_(("booked", "waiting", "called", "serving"))
+        | (columns.agent.is_not(None) & (columns.serving_at > tx.now - _SAME_VISIT)),
         (columns.account == tx.actor.subject) | (columns.agent == tx.actor.subject),
     )
-    ticket = min(found, key=lambda held: (held.counter is None, held.starts_at or tx.now, held.id), default=None)
+    ticket = min(
+        found,
+        key=lambda held: (held.state == "served", held.counter is None, held.starts_at or tx.now, held.id),
+        default=None,
+    )
     if ticket and ticket.state == "waiting" and ticket.revision == 0:
         # the machine has never reported it, and so will not end it
         return store.change(tx.session, ticket, state="served", serving_at=tx.now)

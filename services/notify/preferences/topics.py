@@ -111,12 +111,15 @@ YOUR_TURN: Final = ("ticket.near", "ticket.called")
 """The texts for somebody who waits in a hall. They go by push and WeChat only, and expire after `TURN_LIFETIME`."""
 TURN_LIFETIME: Final = timedelta(minutes=5)
 
-PLEASE_COME: Final = ("ticket.booked", "ticket.moved", "ticket.tomorrow")
+PLEASE_COME: Final = ("ticket.booked", "ticket.moved", "ticket.tomorrow", "ticket.relocated")
 """The texts that are only true while their time is booked."""
+
+CALLED_OFF: Final = ("ticket.hall-closed", "ticket.unavailable", "ticket.withdrawn")
+"""The texts for a booking that the hall has cancelled."""
 
 OF_TICKETS: Final = {
     **dict.fromkeys(("ticket.booked", "ticket.moved", "ticket.cancelled"), PROGRESS),
-    **dict.fromkeys(("ticket.tomorrow", "ticket.hall-closed", *YOUR_TURN), ACTION),
+    **dict.fromkeys(("ticket.tomorrow", "ticket.relocated", *CALLED_OFF, *YOUR_TURN), ACTION),
 }
 """The names of the texts for `ticket.changed`, with their topics."""
 

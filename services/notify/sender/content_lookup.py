@@ -12,6 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from typing import Protocol
 
 from onehall.contracts import security
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.account_rendering import (
     render_code,
     render_invitation,
@@ -26,7 +27,7 @@ from services.notify.contact_and_case_client import Contact
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.store import Text as OwnText
 from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER, EXAMPLE_TICKET
-from services.notify.domain import CHANNELS, LETTER, SMS, Form
+from services.notify.domain import CHANNELS, LETTER, MAIL, SMS, Form
 from services.notify.escalation_rendering import render_work
 from services.notify.locales import DEFAULT_LOCALE
 from services.notify.otp_client import AddressTaken, Code, MandateRequest
@@ -108,6 +109,8 @@ class Contacts(Protocol):
 
     def case_states(self, numbers: Collection[str]) -> Mapping[str, CaseState]: ...
 
+    def bookings(self, ids: Collection[str]) -> Mapping[str, BookingNotice]: ...
+
     def item_names(self, item: str) -> ItemNames: ...
 
 
@@ -148,6 +151,7 @@ class Notifications:
         # for it
         self._messages = Batcher(directory.case_states)
         self._names = Batcher(lambda items: {item: directory.item_names(item) for item in items})
+        self._bookings = Batcher(directory.bookings)
         self._base_url = base_url
         self._texts = texts
         self._night = night
@@ -244,6 +248,7 @@ class Notifications:
             claim.item,
             claim.department,
             ticket=claim.ticket,
+            booking=await self._booking(claim),
             company_name=claim.company_name,
             on_behalf_of=claim.on_behalf_of,
         )
@@ -260,6 +265,18 @@ class Notifications:
         if not is_still_with(topic, claim.recipient):
             raise NotWanted
         return topic
+
+    async def _booking(self, claim: Claim) -> BookingNotice | None:
+        """Raise `NotWanted` if an agent's mandate has ended while the message waited."""
+        if claim.ticket is None:
+            return None
+        is_for_agent = claim.ticket.get("is_for_agent")
+        if not is_for_agent and claim.delivery_type.channel != MAIL:
+            return None
+        booking = await self._bookings.get(claim.ticket["id"])
+        if is_for_agent and (booking is None or booking["agent"] != claim.recipient):
+            raise NotWanted
+        return booking
 
     async def _text(self, claim: Claim) -> OwnText | None:
         """Return the text that operators have published for this event and channel, or None if the text of this release

@@ -99,6 +99,9 @@ short-subjects:
   ticket.moved: "Now at {{ starts_at }}"
   ticket.tomorrow: "Come on {{ starts_at }}"
   ticket.cancelled: Booking cancelled
+  ticket.unavailable: Please book again
+  ticket.withdrawn: Booking cancelled
+  ticket.relocated: Hall has new address
   ticket.hall-closed: Closed, book again
   ticket.near: "{{ queue_number }}, get ready"
   draft.expiring: Draft ends in 3 days
@@ -513,6 +516,27 @@ events:
       We are sorry: {{ hall }} is closed that day, so your booking for "{{ item }}" on {{ starts_at }} is cancelled.
 
       Please choose another time in "My bookings".
+
+  ticket.unavailable:
+    subject: "Cancelled: {{ starts_at }}, please book another time: {{ item }}"
+    body: |
+      We are sorry: {{ hall }} has changed its hours or counters, so your booking for "{{ item }}" on {{ starts_at }} is cancelled.
+
+      Please choose another time in "My bookings".
+
+  ticket.withdrawn:
+    subject: "Cancelled: {{ starts_at }}, the service is no longer offered: {{ item }}"
+    body: |
+      We are sorry: "{{ item }}" is no longer offered, so your booking at {{ hall }} on {{ starts_at }} is cancelled.
+
+      If another service replaces it, the service's page names it.
+
+  ticket.relocated:
+    subject: "New address for your booking on {{ starts_at }}: {{ item }}"
+    body: |
+      The address of {{ hall }} has changed. Your booking for "{{ item }}" on {{ starts_at }} stays.
+
+      Please check the address in "My bookings" before you set out.
 
   ticket.near:
     subject: "{{ queue_number }}, your turn soon: {{ item }}"
@@ -1229,3 +1253,32 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: Choose “Read more” for the whole text, with attachments, videos and later corrections.
+
+booking:
+  agent: You have made this booking for somebody else.
+  visit: |
+    {% if address %}
+    Address: {{ address }}
+
+    {% endif %}
+    Booking code: {{ code }}
+
+    Bring your ID card, and any documents that you have not yet provided.
+
+    {% for name, status in documents if status == "bring" %}
+    - {{ name }}
+    {% endfor %}
+    {% for name, status in documents if status == "if-needed" %}
+    {% if loop.first %}
+
+    Only if it applies to you:
+
+    {% endif %}
+    - {{ name }}
+    {% endfor %}
+  other-times: |
+    These times were still free when we wrote to you:
+
+    {% for time in times %}
+    - {{ time }}
+    {% endfor %}

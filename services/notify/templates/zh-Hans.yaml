@@ -60,6 +60,9 @@ short-subjects:
   case.provisionally-accepted: "已开始办理，请{% if by %}在{{ by }}前{% endif %}补材料：{{ item }}"
   reminder.answer-due: "还缺材料，请{% if by %}在{{ by }}前{% endif %}补交：{{ item }}"
   reminder.certificate-ending: "您的证照即将到期：{{ item }}"
+  ticket.unavailable: 预约已取消，请另选时间
+  ticket.withdrawn: 事项停办，预约已取消
+  ticket.relocated: 大厅地址有变，预约仍有效
   ticket.hall-closed: 大厅关闭，预约已取消，请另选时间
 
 events:
@@ -411,6 +414,27 @@ events:
       很抱歉，{{ hall }}当天临时关闭，您 {{ starts_at }} 办理“{{ item }}”的预约已取消。
 
       请在“我的预约”中另选时间。
+
+  ticket.unavailable:
+    subject: "已取消{{ starts_at }}的预约，请另选时间：{{ item }}"
+    body: |
+      很抱歉，{{ hall }}调整了办公时间或窗口，您 {{ starts_at }} 办理“{{ item }}”的预约已取消。
+
+      请在“我的预约”中另选时间。
+
+  ticket.withdrawn:
+    subject: "事项停办，已取消{{ starts_at }}的预约：{{ item }}"
+    body: |
+      很抱歉，“{{ item }}”已停止办理，您 {{ starts_at }} 在{{ hall }}的预约已取消。
+
+      如有替代事项，可在原事项页面查看。
+
+  ticket.relocated:
+    subject: "大厅地址有变，{{ starts_at }}的预约仍有效：{{ item }}"
+    body: |
+      {{ hall }}的地址有变。您 {{ starts_at }} 办理“{{ item }}”的预约仍然有效。
+
+      出发前请在“我的预约”中查看新地址。
 
   ticket.near:
     subject: "快轮到您了，{{ queue_number }}：{{ item }}"
@@ -1107,3 +1131,32 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: 全文、附件、视频及后续更正，请点击“阅读原文”查看。
+
+booking:
+  agent: 这是您为他人办理的预约。
+  visit: |
+    {% if address %}
+    地址：{{ address }}
+
+    {% endif %}
+    预约码：{{ code }}
+
+    请带上身份证，以及尚未提交的材料。
+
+    {% for name, status in documents if status == "bring" %}
+    - {{ name }}
+    {% endfor %}
+    {% for name, status in documents if status == "if-needed" %}
+    {% if loop.first %}
+
+    符合情形时才需要：
+
+    {% endif %}
+    - {{ name }}
+    {% endfor %}
+  other-times: |
+    发信时以下时间还可以预约：
+
+    {% for time in times %}
+    - {{ time }}
+    {% endfor %}

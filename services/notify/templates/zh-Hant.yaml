@@ -60,6 +60,9 @@ short-subjects:
   case.provisionally-accepted: "已開始辦理，請{% if by %}在{{ by }}前{% endif %}補材料：{{ item }}"
   reminder.answer-due: "還缺材料，請{% if by %}在{{ by }}前{% endif %}補交：{{ item }}"
   reminder.certificate-ending: "您的證照即將到期：{{ item }}"
+  ticket.unavailable: 預約已取消，請另選時間
+  ticket.withdrawn: 事項停辦，預約已取消
+  ticket.relocated: 大廳地址有變，預約仍有效
   ticket.hall-closed: 大廳關閉，預約已取消，請另選時間
 
 events:
@@ -411,6 +414,27 @@ events:
       很抱歉，{{ hall }}當天臨時關閉，您 {{ starts_at }} 辦理「{{ item }}」的預約已取消。
 
       請在「我的預約」中另選時間。
+
+  ticket.unavailable:
+    subject: "已取消{{ starts_at }}的預約，請另選時間：{{ item }}"
+    body: |
+      很抱歉，{{ hall }}調整了辦公時間或窗口，您 {{ starts_at }} 辦理「{{ item }}」的預約已取消。
+
+      請在「我的預約」中另選時間。
+
+  ticket.withdrawn:
+    subject: "事項停辦，已取消{{ starts_at }}的預約：{{ item }}"
+    body: |
+      很抱歉，「{{ item }}」已停止辦理，您 {{ starts_at }} 在{{ hall }}的預約已取消。
+
+      如有替代事項，可在原事項頁面查看。
+
+  ticket.relocated:
+    subject: "大廳地址有變，{{ starts_at }}的預約仍有效：{{ item }}"
+    body: |
+      {{ hall }}的地址有變。您 {{ starts_at }} 辦理「{{ item }}」的預約仍然有效。
+
+      出發前請在「我的預約」中查看新地址。
 
   ticket.near:
     subject: "快輪到您了，{{ queue_number }}：{{ item }}"
@@ -1107,3 +1131,32 @@ item-change:
 # the last line of a bulletin that is also posted to WeChat
 bulletin-post:
   more: 全文、附件、影片及後續更正，請點選「閱讀原文」查看。
+
+booking:
+  agent: 這是您為他人辦理的預約。
+  visit: |
+    {% if address %}
+    地址：{{ address }}
+
+    {% endif %}
+    預約碼：{{ code }}
+
+    請帶上身份證，以及尚未提交的材料。
+
+    {% for name, status in documents if status == "bring" %}
+    - {{ name }}
+    {% endfor %}
+    {% for name, status in documents if status == "if-needed" %}
+    {% if loop.first %}
+
+    符合情形時才需要：
+
+    {% endif %}
+    - {{ name }}
+    {% endfor %}
+  other-times: |
+    發信時以下時間還可以預約：
+
+    {% for time in times %}
+    - {{ time }}
+    {% endfor %}

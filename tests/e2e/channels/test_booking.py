@@ -1,6 +1,7 @@
 """A citizen begins a form at home, books, arrives and is called, and the clerk files the form without typing."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from playwright.sync_api import Error as BrowserError
@@ -14,6 +15,7 @@ from tests.support.browsers.page_client import browsing, text_of
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, ITEM, at_counter, history
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -95,6 +97,15 @@ def test_a_clerk_books_for_a_caller_who_moves_it_and_is_offered_other_times_when
         assert (invented.status_code, f"{day}T10:00" in invented.text) == (409, True)
         home.post(f"{booking}/move", data={"starts_at": f"{day}T10:00:00+08:00"}).raise_for_status()
         assert f"\r\nDTSTART:{day.replace('-', '')}T020000Z\r\n" in home.get(f"{booking}/calendar").text
+        assert {"SEQUENCE:1", "BEGIN:VALARM"} <= set(home.get(f"{booking}/calendar").text.split())
+        assert (
+            home.get(f"{booking}/calendar", headers={"User-Agent": "Android MicroMessenger/8"}).url.path == "/download"
+        )
+        name = next(account.name for account in ACCOUNTS if account.username == "citizen2")
+        listed = text_of(clerk.get(f"/hall/bookings?day={day}"))
+        assert (f"10:00 · {name[0]}*" in listed, name in listed) == (True, False)
+        for who, is_found in ((name, True), (PARTICULARS["citizen2"].phone, True), (name[:-1], False)):
+            assert (booking in text_of(clerk.post("/hall/bookings/find", data={"who": who}))) == is_found
         assert "10:00" in text_of(home.get(f"{booking}/cancel"))
         assert "Its bookings (1)" in text_of(clerk.get(f"/hall/bookings/close?day={day}"))
         assert "Open again" in text_of(clerk.post(f"/hall/bookings/close?day={day}"))
@@ -112,6 +123,27 @@ def test_a_scan_is_sent_from_each_screen_of_the_kiosk_without_a_touch(browser, b
                 kiosk.keyboard.type("0123456789\n")
             assert "code=0123456789" in sent.value.post_data
             expect(kiosk.locator("main")).to_contain_text("no such booking")
+
+
+def test_an_operator_sees_the_booking_before_deleting_its_line_and_it_is_then_cancelled(base):  # noqa: F811
+    lines = "/operator/city/halls/civic-centre/lines"
+    url = "/items/road-occupation/book?hall=civic-centre"
+    with browsing(base, "citizen2") as home, browsing(base, "operator") as operator:
+
+        def save(**fields):
+            revision = re.findall(r'name="revision" value="(\d+)"', operator.get(lines).text)[0]
+            return text_of(operator.post(lines, data=fields | {"revision": revision}))
+
+        line = {"letter": "Z", "zh-Hans": "占道", "items": "road-occupation", "opening": "每天 3:07-4:07"}
+        save(**line, edited="", minutes=10, places=2, bookable=1)
+        assert url in text_of(home.get("/halls/civic-centre/book?q=road"))
+        wait_until("the line is offered", lambda: "T03:57" in home.get(url).text)
+        time = f"{day_of(clock.now()) + timedelta(days=2)}T03:07:00+08:00"
+        booking = home.post(url, data={"hall": "civic-centre", "starts_at": time}).raise_for_status().url.path
+        assert "will be cancelled: 1 (03:07)" in save(action="delete", edited="Z")
+        assert "Z 占道" in save(action="delete", edited="Z", sure="no")
+        assert "Z 占道" not in save(action="delete", edited="Z", sure="yes")
+        wait_until("the booking is cancelled", lambda: "no longer offer the service" in home.get(booking).text)
 
 
 def test_the_demo_plays_it_and_the_case_can_be_booked_for(base, people):  # noqa: F811

@@ -9,12 +9,13 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import text
 
-from services.notify import commands, deliveries, queries
+from chassis.db.job_scheduler import Due
+from services.notify import deliveries, queries, ticket_notices
 from services.notify.channels.approved_sms_templates import approved_for
 from services.notify.contact_and_case_client import Contact
 from services.notify.preferences.topics import DIGEST
 from services.notify.sender import store
-from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.content_lookup import Notifications, NotWanted
 from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.enrichment import enrich
 from services.notify.sender.staleness import is_too_late
@@ -34,7 +35,7 @@ def session(notify_database):
 
 
 def notify(session, *arguments, **fields):
-    commands.notify_of_ticket(session, ticket_changed(*arguments, **fields))
+    ticket_notices.notify_of_ticket(session, ticket_changed(*arguments, **fields))
 
 
 def still_true(session, channel="mail"):
@@ -61,7 +62,7 @@ def test_the_time_in_the_broker_counts(session):
     assert (sent_after(session, 0), sent_after(session, 3)) == ([("ticket.called", "push")], [])
 
 
-@pytest.mark.parametrize("change", ["moved", "cancelled", "hall-closed"])
+@pytest.mark.parametrize("change", ["moved", "cancelled", "hall-closed", "unavailable", "withdrawn"])
 def test_the_old_time_is_not_sent_in_whatever_order_the_events_come(session, change):
     for ticket, events in enumerate(permutations([("booked", 2), ("tomorrow", 0), (change, 1, TEN)])):
         for event in events:
@@ -133,3 +134,58 @@ def test_a_text_message_names_the_time_or_needs_a_template_of_its_own(session, c
     settings = SimpleNamespace(sms_news_templates="zh-Hans=1")
     assert bool(approved_for(sms, settings, "tencent", "sms")) == has_template
     assert approved_for(replace(sms, approved={"tencent": "2"}), settings, "tencent", "sms").template == "2"
+
+
+class Booked(Directory):
+    agent = "son"
+
+    def contacts(self, subjects):
+        return {subject: Contact(f"{subject}@example.org", "en", "") for subject in subjects}
+
+    def bookings(self, ids):
+        documents = [{"name": {"en": "Photo"}, "status": "bring"}, {"name": {"en": "Deed"}, "status": "spared"}]
+        facts = {"address": {"en": "1 East St"}, "code": "1234567890", "documents": documents, "other_times": [TEN]}
+        return {"one": facts | {"account": "wang", "agent": self.agent}}
+
+
+@pytest.mark.parametrize(
+    ("change", "says", "omits"),
+    [("booked", ["1 East St", "12345 67890", "- Photo"], "Deed"), ("unavailable", ["- 28 Dec 10:00"], "12345")],
+)
+def test_a_mail_has_what_the_visit_needs_or_other_times(session, change, says, omits):
+    notify(session, change)
+    (claim,) = still_true(session)
+    body = asyncio.run(Notifications(Booked(), "").find(claim)).text.body
+    assert [part for part in (*says, omits) if part in body] == says
+
+
+def notify_with_agent(session, **fields):
+    envelope = ticket_changed("booked")
+    ticket_notices.notify_of_ticket(session, replace(envelope, data=replace(envelope.data, agent="son", **fields)))
+
+
+def test_an_agent_is_notified_only_while_the_mandate_lasts(session):
+    notify_with_agent(session)
+    taking = text("DELETE FROM schedule WHERE name = :name RETURNING key, due_at, CAST(data AS jsonb)")
+    due = Due(*session.execute(taking, {"name": ticket_notices.AGENT_NOTICE}).one())
+    ended = Booked()
+    ended.agent = None
+    ticket_notices.notify_agent(session, due, ended)
+    assert session.scalars(text("SELECT recipient FROM messages")).all() == ["wang"]
+    guardian = Booked()
+    guardian.contacts = lambda subjects: dict.fromkeys(subjects, Contact("son@example.org", "en", ""))
+    ticket_notices.notify_agent(session, due, guardian)
+    assert [claim.recipient for claim in still_true(session)] == ["wang"]
+    ticket_notices.notify_agent(session, due, Booked())
+    (claim,) = still_true(session)
+    mail = asyncio.run(Notifications(Booked(), "").find(claim))
+    assert (claim.recipient, "for somebody else" in mail.text.body) == ("son", True)
+    with pytest.raises(NotWanted):
+        asyncio.run(Notifications(ended, "").find(claim))
+
+
+def test_of_a_companys_members_the_one_who_has_booked_gets_the_mail(session):
+    joining = text("INSERT INTO company_members (company, account, items) VALUES ('company:booked', :account, '{}')")
+    session.execute(joining, [{"account": "son"}, {"account": "colleague"}])
+    notify_with_agent(session, account="company:booked")
+    assert [claim.recipient for claim in still_true(session)] == ["son"]

@@ -14,6 +14,7 @@ from services.cases import city_entrypoints
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.city.cache import LiveCity
 from services.cases.core import base
+from services.cases.hall_queue import booking_service
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings
 from tests.support.factories.encryption_keys import KEY
@@ -35,6 +36,7 @@ class Replica:
             for module in (base, city_entrypoints):
                 for name, value in self._memory.items():
                     patch.setattr(module, name, value)
+            patch.setattr(booking_service, "CITY", self._memory["CITY"])
             yield
 
     def call(self, method: str, *arguments: Any, actor: Actor = ANONYMOUS, **options: Any) -> Any:

@@ -13,6 +13,7 @@ from typing import Any, cast
 from sqlalchemy import select, text
 
 from chassis.db.database import Database, Session
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import store
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
@@ -134,6 +135,9 @@ class Directory:
             for subject in subjects
             if subject != "gone"
         }
+
+    def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
+        return {}
 
     def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         if len(numbers) > MAX_BATCH_SIZE:

@@ -13,6 +13,7 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.db.database import Database
 from onehall.contracts.actors import Actor
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter
@@ -100,6 +101,9 @@ class Register:
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {subject: self.people[subject] for subject in subjects if subject in self.people}
+
+    def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
+        return {}
 
     def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         return {number: self.cases[number] for number in numbers if number in self.cases}

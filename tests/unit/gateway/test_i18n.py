@@ -72,7 +72,7 @@ PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HA
 KEY_PREFIXES = (
     *("automatic.reason.", "automatic.state."),
     *("handling.", "item-handling.", "opening-doubt.", "import-kind.", "import-status.", "import-column."),
-    *("booking.calendar", "booking.documents-", "booking.fault-", "booking.state-"),
+    *("booking.calendar", "booking.conflict-", "booking.documents-", "booking.fault-", "booking.state-"),
     "queue.do-",
     *("offer-column.", "offer-list-status.", "offer-obstacle.", "offer-state."),
     "queue.fault-",

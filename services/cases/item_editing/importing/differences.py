@@ -16,6 +16,7 @@ from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.publishing import IMPORT
 from services.cases.catalogue.source.compiler import Description
 from services.cases.catalogue.source.publishing import Plan
+from services.cases.city.store import count_bookings_of
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import store as drafts
 
@@ -29,6 +30,7 @@ class Difference:
     kind: Kind
     before: Description
     after: Description
+    bookings: int = 0
 
 
 def list_differences(session: Session, catalogue: Catalogue, read: ReadList, plan: Plan) -> list[Difference]:
@@ -67,12 +69,13 @@ def _list_gone(
     # a draft may be of the department that a service had before a handover
     departments = {item["department"] for item in gone} | {catalogue.get(item["code"]).department for item in gone}
     drafted = {code for draft in drafts.list_drafts(session, list(departments)) for code in draft.base_versions}
+    bookings = count_bookings_of(session, [item["code"] for item in gone])
     for item in gone:
         code = item["code"]
         if plan.current[code].origin != IMPORT or code in drafted or catalogue.bundle_of(catalogue.get(code)):
             yield Difference("kept", item, {})
         else:
-            yield Difference("cancelled" if code in read.cancelled else "unlisted", item, {})
+            yield Difference("cancelled" if code in read.cancelled else "unlisted", item, {}, bookings[code])
 
 
 def withdraw_gone(

@@ -21,6 +21,7 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.publishing import plan_edits
+from services.cases.city.store import count_bookings_of
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access, queries
 from services.cases.item_editing.domain import Draft
@@ -84,10 +85,12 @@ def get_review(tx: Transaction, code: str) -> ItemReview:
         problems = [*problems, *scheduled_changes.list_warnings(draft, published, changes)]
     described = [item.description for item in (*before.values(), *after.values())]
     described += [comparison["after"] for change in scheduled for comparison in change["items"]]
+    removed = districts.list_removed(draft, published)
     return {
         "draft": view,
         "scheduled": scheduled,
-        "removed_regions": [before[code].region for code in districts.list_removed(draft, published)],
+        "removed_regions": [before[code].region for code in removed],
+        "bookings": count_bookings_of(tx.session, removed).total(),
         "name": draft.source.get("name", draft.code),
         "may_edit": _is_permitted(access.require_editor, tx.actor),
         "actions": list_actions(tx, draft, published),

@@ -15,6 +15,7 @@ from services.cases.catalogue import withdrawal
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.decompiler import lift
+from services.cases.city.store import count_bookings_of
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import commands, queries
@@ -53,6 +54,7 @@ def get_versions(tx: Transaction, code: str, up_to: int = 0) -> ItemVersions:
         "older": rows[-1].version if len(rows) > PAGE_SIZE else None,
         "names": names_in(tx, contents),
         "is_withdrawn": bool(item and item.is_withdrawn),
+        "bookings": count_bookings_of(tx.session, [code]).total(),
         "may_withdraw": bool(item and tx.actor.has_role(SUPERVISOR)),
     }
 

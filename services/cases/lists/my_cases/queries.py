@@ -12,6 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.collection import NOTHING_TO_COLLECT, list_ways
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.bookings import Principal
 from onehall.contracts.responses.tasks import MemberScope
 from services.cases.casework import joint_case_file
 from services.cases.catalogue import district_selection
@@ -23,6 +24,7 @@ from services.cases.core.views import case_view, promise_view, time_view
 from services.cases.documents.results.licences import family
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in
+from services.cases.hall_queue.booking_queries import get_own_bookings
 from services.cases.lists.my_cases import domain, store, todos
 from services.cases.lists.my_cases.store import Limits, Row
 from services.cases.rules.workflow import roles
@@ -45,17 +47,27 @@ OFFERED_BEFORE: Final = timedelta(days=90)
 
 
 def get_overview(
-    tx: Transaction, age: int | None, district: str | None = None, companies: Sequence[MemberScope] = ()
+    tx: Transaction,
+    age: int | None,
+    district: str | None = None,
+    companies: Sequence[MemberScope] = (),
+    relatives: Sequence[Principal] = (),
 ) -> Overview:
     """Return `{"waiting", "under_way", "offers"}` for the home page.
 
     `age` is the person's age in years, if `identity` knows it. Offers lead to the items of their `district`. With their
-    `companies`, the response has what waits for these, too.
+    `companies`, the response has what waits for these, too. It has `bookings` if they, a company or one of the
+    `relatives` for whom they act has one today.
     """
     whose = whose_of(tx.actor)
     named = {code for item in tx.catalogue.offered for code in (item.code, *_triggers(item.description))}
     offered = {sibling for code in named for sibling in district_selection.codes_of(tx.catalogue, code)}
-    found = store.read_overview(tx.session, whose, limits_of(tx, FEW_UNDER_WAY), tx.catalogue.named_by, offered)
+    principals = [Principal(account=member["company"], items=member["items"], case=None) for member in companies]
+    principals += relatives
+    accounts = [principal["account"] for principal in principals]
+    found = store.read_overview(
+        tx.session, whose, limits_of(tx, FEW_UNDER_WAY), tx.catalogue.named_by, offered, accounts
+    )
     overview: Overview = {
         "waiting": _waiting(tx, whose, found),
         "under_way": _page(tx, found["under_way"], FEW_UNDER_WAY),
@@ -65,6 +77,8 @@ def get_overview(
         overview["has_offer_lists"] = True
     if companies:
         overview["companies"] = todos.load_company_tasks(tx, companies, MAX_OF_COMPANIES)
+    if found["booked"]:
+        overview["bookings"] = get_own_bookings(tx, principals)
     return overview
 
 

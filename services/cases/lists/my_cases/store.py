@@ -91,6 +91,7 @@ _TAKEN: Final = f"""
         AND (c.{_IS_OPEN} OR c.decision = 'approved')
     GROUP BY c.item
 """  # noqa: S608
+_BOOKED: Final = "SELECT id FROM tickets WHERE account = ANY (CAST(:holders AS text[])) AND day = :today"
 _SWITCHED_OFF: Final = "SELECT item FROM declined_offers WHERE subject = :applicant"
 
 
@@ -112,7 +113,13 @@ _WAITING: Final = {
     "listed": select_waiting(":applicant"),
 }
 _OVERVIEW: Final = _combine(
-    "overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF, running=RUNNING_LIST
+    "overview",
+    **_WAITING,
+    under_way=_UNDER_WAY,
+    taken=_TAKEN,
+    declined=_SWITCHED_OFF,
+    running=RUNNING_LIST,
+    booked=_BOOKED,
 )
 _BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
 
@@ -158,13 +165,28 @@ class Limits:
     max_under_way: int
 
 
-def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str, offered: Collection[str]) -> Row:
+def read_overview(
+    session: Session,
+    whose: Scope,
+    limits: Limits,
+    named_by: str,
+    offered: Collection[str],
+    principals: Collection[str] = (),
+) -> Row:
     """Return what the home page needs: a map from each part's name to its rows.
 
     `named_by` is that of the catalogue: cases and drafts have the name of the person whom they are about (`named`).
     `offered` are the items for which the home page must know whether the person has applied.
     """
-    return _read(_OVERVIEW, session, whose, limits, named_by=named_by, offered=list(offered))
+    return _read(
+        _OVERVIEW,
+        session,
+        whose,
+        limits,
+        named_by=named_by,
+        offered=list(offered),
+        holders=[whose.applicant, *principals],
+    )
 
 
 def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, max_done: int) -> Row:

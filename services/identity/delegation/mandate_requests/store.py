@@ -41,7 +41,9 @@ _FIRST = Prepared(
     WITH own AS MATERIALIZED (
         SELECT blind_index FROM identifiers WHERE subject = :subject AND kind = 'phone' AND confirmed_at IS NOT NULL
     )
-    SELECT *, NULL::json AS company FROM (
+    SELECT *, NULL::json AS company,
+        CASE WHEN kind = 'acts' THEN (SELECT principal FROM mandates WHERE id = shown.id::uuid) END AS account
+    FROM (
         (SELECT asked.id::text, 'asks' AS kind, agent.name, asked.item, NULL AS number, asked.asked_at AS at
         FROM mandate_requests AS asked JOIN accounts AS agent ON agent.subject = asked.agent
         WHERE asked.phone_index = (SELECT blind_index FROM own) AND asked.answer IS NULL
@@ -76,7 +78,7 @@ _FIRST = Prepared(
         'company', member.company, 'items', member.items, 'needs_review', member.needs_review,
         'is_invitation', member.accepted_at IS NULL, 'role', member.role,
         'credit_code', (SELECT credit_code FROM companies WHERE subject = member.company)
-    )
+    ), NULL
     FROM company_members AS member JOIN accounts AS company ON company.subject = member.company
     WHERE member.ended_at IS NULL AND (member.accepted_at IS NOT NULL OR member.offered_at > :invited_since) AND (
         member.person = :subject OR member.person IS NULL AND member.accepted_at IS NULL AND member.named_index = ANY (
@@ -115,7 +117,7 @@ def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[
     `kind` says what each entry is: somebody asks the person (`asks`), the person has asked somebody (`asked`), a clerk
     has to see documents (`counter`), the person may act for somebody (`acts`), or somebody may act for the person or
     has done so (`helps`). `id` is the id of the request or permission. For `helps` it is the account of the other
-    person.
+    person, which `acts` has as `account`.
     """
     times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
     limits = {"invited_since": now - INVITATION_LIFETIME, "max_companies": MAX_COMPANIES + _MAX_INVITATIONS}
@@ -126,6 +128,7 @@ def list_first(session: Session, subject: str, now: datetime) -> dict[str, list[
     return {
         "family": [
             {"id": row.id, "kind": row.kind, "name": row.name, "item": row.item, "number": row.number}
+            | ({"account": row.account} if row.account else {})
             for row in rows
             if not row.company
         ],

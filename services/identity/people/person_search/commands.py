@@ -45,7 +45,7 @@ def find_applicants(call: Call, number: object) -> list[str]:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
         holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
         subjects = [each.subject for each in holders]
-        _record(tx, role, subjects)
+        record_search(tx, role, subjects)
     return subjects
 
 
@@ -60,11 +60,11 @@ def find_companies(call: Call, text: object) -> list[str]:
     with call.transaction() as tx:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, tx.actor.subject)])
         subjects = companies.find_by_code(tx.session, code) if code else companies.find_by_name(tx.session, query)
-        _record(tx, role, subjects)
+        record_search(tx, role, subjects)
     return subjects
 
 
-def _record(tx: Transaction, role: str, subjects: list[str]) -> None:
+def record_search(tx: Transaction, role: str, subjects: list[str]) -> None:
     staff = tx.actor.as_staff(role)
     for subject in subjects:
         if subject != staff.subject:

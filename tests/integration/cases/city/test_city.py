@@ -4,7 +4,7 @@ import base64
 import hashlib
 import json
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import product
 
@@ -13,16 +13,20 @@ import yaml
 from sqlalchemy import event, text
 from sqlalchemy.engine import Engine
 
-from chassis.db import feature_gates, startup_log
-from chassis.domain import places_file
+from chassis.db import feature_gates, job_scheduler, startup_log
+from chassis.domain import opening_hours, places_file
+from chassis.domain.working_days import day_of
 from cli.doctor import places_file as doctor
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.city import booking_impact
+from services.cases.hall_queue import booking_review
 from services.cases.hall_queue import store as tickets
 from services.cases.integrations.subscriptions import commands as subscriptions
 from tests.support.cases.city import Replica
+from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import Work
 from tests.support.servers.command_line import call_command
 
@@ -271,7 +275,62 @@ def test_lines_name_known_services_and_wait_for_the_end_of_an_upgrade(demo, monk
     assert refusals("residence-permit") == ["line-upgrade"]
 
 
-def test_a_line_with_bookings_cannot_end_until_they_are_cancelled(demo, cases_database):
+CLERK = Actor("carol", "hall", "hall", roles=("clerk",), hall="east")
+ALL_DAYS = opening_hours.parse("每天 9:00-12:00").opening
+LINE = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1, "opening": ALL_DAYS}
+BOOKABLE = HALL | {"region": "511602", "address": {"zh-Hans": "东街1号"}, "lines": [LINE]}
+
+
+def day_in(days):
+    return (day_of(datetime.now(UTC)) + timedelta(days=days)).isoformat()
+
+
+def test_a_preview_lists_the_bookings_that_a_change_affects(demo, cases_database):
+    def preview(**fields):
+        result = change(demo, dry_run=True, halls=[BOOKABLE | fields])
+        assert rules(result) == []
+        return [(group["day"], group["times"], group["reason"]) for group in result.get("bookings", ())]
+
+    day = day_in(3)
+    change(demo, halls=[BOOKABLE])
+    caller = {"name": "", "phone": "13800000000"}
+    booking = demo.call("book_for_caller", "residence-permit", f"{day}T11:50:00+08:00", None, caller, actor=CLERK)
+    for reason, fields in (
+        ("closed", {"opening": HOURS | {"closed": [[day, day]]}}),
+        ("closed", {"closed": True}),
+        ("line", {"lines": []}),
+        ("line", {"lines": [LINE | {"items": ["elderly-card"]}]}),
+        ("hours", {"lines": [LINE | {"minutes": 15}]}),
+        ("address", {"address": {"zh-Hans": "西街2号"}}),
+    ):
+        assert preview(**fields) == [(day, ["11:50"], reason)]
+    assert preview(lines=[LINE | {"bookable": 0}]) == []
+    assert rules(change(demo, delete={"halls": ["east"]})) == [("east", "line-booked")]
+    change(demo, halls=[BOOKABLE | {"address": {"zh-Hans": "西街2号"}}])
+    job_scheduler.run_due(
+        cases_database,
+        "cases",
+        booking_impact.RELOCATED,
+        lambda session, due: booking_review.announce_address(transaction(session), due),
+        datetime.now(UTC) + timedelta(minutes=1),
+    )
+    assert [visit["state"] for visit in demo.call("get_booked_day", actor=CLERK)["to_call"]] == ["booked"]
+    demo.call("cancel_booking", booking, actor=CLERK)
+
+
+def test_clerks_and_operators_edit_the_same_closed_days(demo):
+    first, second, third, later = map(day_in, (5, 6, 7, 9))
+    change(demo, halls=[BOOKABLE | {"opening": HOURS | {"closed": [[first, third]]}}])
+    assert demo.call("get_booked_day", second, actor=CLERK)["is_closed"]
+    demo.call("reopen_hall_day", second, actor=CLERK)
+    demo.call("close_hall_day", later, actor=CLERK)
+    assert entry(demo, "halls", "east")["opening"]["closed"] == [[first, first], [third, third], [later, later]]
+    days = demo.call("get_free_times", "residence-permit", "east", actor=CLERK)["days"]
+    assert {first, second, third, later}.intersection(days) == {second}
+
+
+def test_during_an_upgrade_a_line_with_bookings_cannot_end(demo, cases_database, monkeypatch):
+    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda _, version: version == "0.5")
     line = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1}
     hall, other = HALL | {"lines": [line]}, line | {"letter": "B"}
     assert rules(change(demo, **CITY | {"halls": [HALL | {"lines": [line, other]}]})) == []

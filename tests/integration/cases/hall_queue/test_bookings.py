@@ -20,8 +20,11 @@ from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.queries import load_draft
 from services.cases.hall_queue import (
     booking_check_in,
+    booking_list,
+    booking_notices,
     booking_notifications,
     booking_queries,
+    booking_review,
     booking_times,
     bookings,
     counter_actions,
@@ -29,8 +32,10 @@ from services.cases.hall_queue import (
     retention,
 )
 from services.cases.lists.my_cases.link_owner import get_link_owner
+from services.cases.lists.my_cases.queries import get_overview
 from tests.support.cases.joint import REGISTRATION, Birth
 from tests.support.cases.transactions import opened, transaction
+from tests.support.servers.command_line import call_command
 
 ITEM, DAY = "residence-permit", "2026-03-04"
 NINE, TEN = f"{DAY}T09:00:00+08:00", f"{DAY}T10:00:00+08:00"
@@ -67,6 +72,9 @@ class City:
             events = [json.loads(body)["data"] for body in bodies]
         return sorted(each["account"] for each in events if each["change"] == change)
 
+    def review(self, *, is_current=True):
+        booking_review.review(lambda: opened(self.database, now=NOW, places=PLACES), lambda _: is_current)
+
     def times(self):
         return self.do(person(), booking_times.get_free_times, ITEM, "a", DAY)["times"]
 
@@ -98,7 +106,7 @@ def test_closing_a_day_while_people_book_leaves_no_booking_and_tells_all(city):
         jobs += [pool.submit(city.book, person(), at) for at in times]
     for job in jobs:
         job.result()
-    assert city.do(CLERK, booking_queries.get_booked_day, DAY)["bookings"] == []
+    assert city.do(CLERK, booking_list.get_booked_day, DAY)["bookings"] == []
     assert city.notified("hall-closed") == city.notified("booked") != []
     assert city.times()[0].startswith("2026-03-05")
     city.do(CLERK, bookings.reopen_day, DAY)
@@ -219,3 +227,99 @@ def test_the_remaining_account_hears_of_a_booking_that_a_merge_cancels(city):
     with city.database.transaction() as session:
         retention.merge_accounts(session, merged.subject, kept.subject)
     assert city.notified("cancelled") == [kept.subject]
+
+
+def test_longer_visits_cancel_the_later_booking_and_its_message_has_other_times(city, monkeypatch):
+    city.do(person(), bookings.book, ITEM, "a", f"{DAY}T09:20:00+08:00", now=NOW - timedelta(hours=1))
+    li = person()
+    booking = city.book(li)
+    monkeypatch.setitem(PLACES.halls["a"].lines, "A", LINE | {"minutes": 30, "places": 1, "bookable": 1})
+    city.review(is_current=False)
+    assert city.notified("unavailable") == []
+    city.review()
+    assert city.notified("unavailable") == [li.subject]
+    notify = Actor("notify", "notify", scopes=("contacts",))
+    notice = city.do(notify, booking_notices.get_booking_notices, [booking, "nonsense"])[booking]["notice"]
+    assert notice["other_times"] == ["2026-03-03T09:00:00+08:00", TEN, "2026-03-05T09:00:00+08:00"]
+    with pytest.raises(NotPermitted):
+        city.do(replace(li, scopes=("contacts",)), booking_notices.get_booking_notices, [booking])
+
+
+def test_until_the_upgrade_is_finished_only_what_0_5_knows_is_stored_and_sent(city, monkeypatch):
+    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda *_: False)
+    mother = replace(person(), act="son")
+    city.book(mother)
+    assert city.do(CLERK, booking_list.get_expected_visits)[0]["agent"] is None
+    with pytest.raises(ActionNotAllowed):
+        city.do(CLERK, bookings.book_for_caller, ITEM, TEN, None, {"name": "", "phone": "13800000000"})
+    monkeypatch.delitem(PLACES.halls["a"].lines, "A")
+    city.review()
+    assert city.notified("cancelled") == [mother.subject]
+
+
+def test_a_draft_begun_after_booking_opens_at_the_counter_within_the_mandate(city):
+    wang = person()
+    draft = str(uuid.uuid4())
+    booking = city.book(wang)
+    city.do(wang, drafts.begin_draft, draft, ITEM, {})
+    assert city.do(wang, booking_queries.get_booking, booking)["draft"] == draft
+    city.do(CLERK, booking_check_in.check_in_person, [wang.subject], now=VISIT)
+    city.do(CLERK, counter_actions.choose_counter, 1, ["A"], now=VISIT)
+    city.do(CLERK, counter_actions.call_next, None, now=VISIT)
+    visit = Actor(wang.subject, "hall", "hall", act=CLERK.subject, hall="a", acr=3)
+    assert city.do(replace(visit, mandate=Mandate(item="birth")), counter_actions.begin_serving, now=VISIT) is None
+    assert city.do(visit, counter_actions.begin_serving, now=VISIT) == draft
+
+
+def test_an_agent_sees_and_checks_in_a_booking_only_while_a_mandate_covers_it(city):
+    mother = person()
+    son = person()
+    booking = city.book(replace(mother, act=son.subject))
+    mandate = {"account": mother.subject, "items": [ITEM], "case": None}
+    for principals in ([], [mandate | {"items": ["birth"]}], [mandate | {"items": [], "case": "1"}]):
+        assert city.do(son, booking_queries.get_own_bookings, principals) == []
+        with pytest.raises(NotFound):
+            city.do(CLERK, booking_check_in.check_in_person, [son.subject], principals, now=VISIT)
+    assert "bookings" not in city.do(son, get_overview, None, None, (), [mandate])
+    assert city.do(son, get_overview, None, None, (), [mandate], now=VISIT)["bookings"][0]["id"] == booking
+    assert city.do(CLERK, booking_check_in.check_in_person, [son.subject], [mandate], now=VISIT)["id"] == booking
+
+
+def test_a_card_prefers_the_persons_own_booking_to_a_colleagues_earlier_one(city):
+    wang = person()
+    city.book(Actor("company:1", "web", act="li"))
+    own = city.book(wang, TEN)
+    company = {"account": "company:1", "items": [], "case": None}
+    assert city.do(CLERK, booking_check_in.check_in_person, [wang.subject], [company], now=VISIT)["id"] == own
+
+
+def test_a_callers_number_is_encrypted_listed_for_a_call_and_erased(city):
+    with pytest.raises(InvalidInput):
+        city.do(CLERK, bookings.book_for_caller, ITEM, NINE, None, {"name": "王", "phone": "ask her son"})
+    booking = city.do(CLERK, bookings.book_for_caller, ITEM, NINE, None, {"name": "王", "phone": "0826-２３３ 4455"})
+    city.do(CLERK, bookings.close_day, DAY)
+    (visit,) = city.do(CLERK, booking_list.get_booked_day)["to_call"]
+    assert (visit["caller"], visit["conflict"]) == ({"name": "王", "phone": "08262334455"}, "closed")
+    city.do(CLERK, booking_list.record_caller_told, booking)
+    assert city.do(CLERK, booking_list.get_booked_day)["to_call"] == []
+    with city.database.transaction() as session:
+        assert b"2334455" not in bytes(session.scalar(text("SELECT caller FROM tickets")))
+        retention.anonymize_day(session, job_scheduler.Due("", NOW, {"hall": "a", "day": DAY}))
+        assert session.scalar(text("SELECT caller FROM tickets")) is None
+
+
+def test_where_a_machine_calls_the_draft_opens_after_the_agents_own_visit(city, monkeypatch):
+    monkeypatch.setitem(PLACES.halls, "a", replace(PLACES.halls["a"], machine_calls=True))
+    mother = person()
+    draft = str(uuid.uuid4())
+    city.do(mother, drafts.begin_draft, draft, ITEM, {})
+    city.book(replace(mother, act="son"))
+    city.do(CLERK, booking_check_in.check_in_person, [mother.subject], now=VISIT)
+    visits = [Actor(subject, "hall", "hall", act=CLERK.subject, hall="a") for subject in ("son", mother.subject)]
+    assert [city.do(visit, counter_actions.begin_serving, now=VISIT) for visit in visits] == [None, draft]
+
+
+def test_the_command_counts_bookings_before_it_withdraws(city, servers):
+    city.book(person())
+    result = call_command(servers.environment, "catalogue", "withdraw", ITEM, "--dry-run")
+    assert result.stdout == f"{ITEM}: bookings that would be cancelled: 1\n"

@@ -14,6 +14,7 @@ from chassis.db.database import Database
 from chassis.domain.working_days import LOCAL, WEEKDAYS
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
 from services.notify.contact_and_case_client import Contact
@@ -50,6 +51,9 @@ class Registry(Directory):
             subject: Contact(contact.email, "en", "Wang", letter="yes" if subject in self.addresses else "")
             for subject, contact in known.items()
         }
+
+    def bookings(self, ids: Collection[str]) -> dict[str, BookingNotice]:
+        return {}
 
     def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         return {number: self.cases.get(number, WAITS) for number in numbers}

@@ -17,7 +17,6 @@ from chassis.webhooks.ssrf_guard import parse_networks
 from services.notify import store
 from services.notify.channels.web_push import Push
 from services.notify.channels.web_push_request import public_key_of
-from services.notify.commands import notify_of_ticket
 from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.delivery_tracking import Filters, find
@@ -26,6 +25,7 @@ from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.provider_failover import MAX_INTERRUPTED
+from services.notify.ticket_notices import notify_of_ticket
 from tests.support.factories.tickets import ticket_changed
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.push_service import Browser, PushService, encoded, new_browser

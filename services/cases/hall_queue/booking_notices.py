@@ -1,0 +1,62 @@
+"""What `notify` reads about bookings when it sends a message. The code checks in, so no event carries it."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from datetime import datetime
+from functools import cache
+from typing import Final
+
+from chassis.domain.working_days import LOCAL
+from onehall.contracts.errors import NotPermitted
+from onehall.contracts.responses.bookings import BookingNotice, NoticeSource
+from services.cases.core.draft_access import parse_id
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.linked_documents import list_spared
+from services.cases.hall_queue import booking_parties, booking_queries, booking_times, store
+
+OTHER_TIMES: Final = 3
+
+
+def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSource]:
+    if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
+        raise NotPermitted("get_booking_notices")
+
+    @cache
+    def list_free(hall: str, item: str) -> list[datetime]:
+        line = booking_times.lines_for(tx, tx.catalogue.get(item)).get(hall)
+        if line is None:
+            return []
+        return booking_times.free_times(tx, tx.places.halls[hall], line, booking_times.bookable_days(tx))
+
+    spared = cache(lambda item: list_spared(tx, tx.catalogue.get(item)))
+    found = store.find(tx.session, store.tickets.c.id.in_([key for key in map(parse_id, ids) if key]))
+    sources = {}
+    for ticket, target in booking_parties.load_targets(tx, found).items():
+        hall = tx.places.halls.get(ticket.hall)
+        address = hall.contact.address if hall else None
+        notice = BookingNotice(
+            account=target.applicant,
+            agent=ticket.agent,
+            address=address,
+            code=ticket.code or "",
+            documents=[],
+            other_times=[],
+        )
+        if target.item in tx.catalogue and ticket.conflict:
+            notice["other_times"] = _list_nearest(list_free(ticket.hall, target.item), ticket.starts_at or tx.now)
+        elif target.item in tx.catalogue and not ticket.case_number:
+            notice["documents"] = booking_queries.list_usual_documents(tx, ticket, spared(target.item))
+        sources[ticket.id] = NoticeSource(notice=notice, target=asdict(target))
+    return sources
+
+
+def _list_nearest(free: list[datetime], booked: datetime) -> list[str]:
+    """Return one time on each of the nearest days, as close to the booked hour as possible."""
+    by_day: dict[int, datetime] = {}
+    local = booked.astimezone(LOCAL)
+    times = [time.astimezone(LOCAL) for time in free]
+    for time in sorted(times, key=lambda time: abs((time.hour - local.hour) * 60 + time.minute - local.minute)):
+        by_day.setdefault((time.date() - local.date()).days, time)
+    nearest = sorted(by_day, key=lambda days: (abs(days), -days))[:OTHER_TIMES]
+    return [by_day[days].isoformat() for days in sorted(nearest)]

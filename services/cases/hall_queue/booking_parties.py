@@ -1,0 +1,86 @@
+"""Who comes for a booking: its holder, those who may act for them, or a caller without an account."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Sequence
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db import feature_gates
+from onehall.contracts import typed
+from onehall.contracts.authorization import Target, is_applicant, is_represented_by, may_file
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.responses.bookings import MAX_CALLER_NAME, Caller, Principal
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.hall_queue.store import Ticket
+
+_PHONE_DIGITS: Final = range(7, 16)
+_DRAFT: Final = text(
+    """
+    SELECT CAST(id AS text) FROM drafts WHERE applicant = :applicant AND item = :item AND expires_at > :now
+    ORDER BY CAST(id AS text) = :chosen DESC, updated_at DESC, id LIMIT 1
+    """
+)
+
+
+def find_agent(tx: Transaction) -> str | None:
+    """Return the relative or member who acts for the applicant now. A clerk is no party."""
+    agent = tx.actor.member if tx.actor.channel == "hall" else tx.actor.act
+    return agent if agent and _can_store_parties(tx) else None
+
+
+def _can_store_parties(tx: Transaction) -> bool:
+    # Version skew with 0.5: its replicas would not erase them after 30 days.
+    return feature_gates.is_finished(tx.session, "0.6.0")
+
+
+def load_targets(tx: Transaction, found: Collection[Ticket]) -> dict[Ticket, Target]:
+    """Return what a mandate has to cover, for each booking that has a holder."""
+    filed = cases.load_cases(tx.session, {ticket.case_number for ticket in found if ticket.case_number})
+    targets = {}
+    for ticket in found:
+        case = filed.get(ticket.case_number or "")
+        joint = (case.joint, case.joint_item) if case else (None, None)
+        if ticket.account:
+            targets[ticket] = Target(ticket.account, ticket.item or "", ticket.case_number, *joint)
+    return targets
+
+
+def select_own(tx: Transaction, found: Collection[Ticket], principals: Sequence[Principal] = ()) -> list[Ticket]:
+    return [
+        ticket
+        for ticket, target in load_targets(tx, found).items()
+        if is_applicant(tx.actor, target) or is_represented_by(principals, target)
+    ]
+
+
+def find_draft(tx: Transaction, ticket: Ticket) -> str | None:
+    """Return the booking's draft, if the actor may open it: the one that it was made for, or else the newest, which
+    may have been begun since."""
+    if ticket.account != tx.actor.subject or ticket.case_number or not may_file(tx.actor, ticket.item or ""):
+        return None
+    values = {"applicant": ticket.account, "item": ticket.item, "now": tx.now, "chosen": ticket.draft or ""}
+    return tx.session.execute(_DRAFT, values).scalar()
+
+
+def encrypt_caller(tx: Transaction, booking: str, caller: Caller) -> bytes:
+    """A clerk dials the number, so a landline will do."""
+    phone = typed.compact(caller["phone"]).replace("-", "").removeprefix("+86")
+    digits = phone.removeprefix("+")
+    if not (digits.isascii() and digits.isdecimal() and len(digits) in _PHONE_DIGITS):
+        raise InvalidInput([Fault(pointer="/caller/phone", rule="format", value="phone")])
+    name = " ".join(caller["name"].split())
+    if len(name) > MAX_CALLER_NAME:
+        raise InvalidInput([Fault(pointer="/caller/name", rule="maxLength", value=MAX_CALLER_NAME)])
+    if not _can_store_parties(tx):
+        raise ActionNotAllowed("book_time", "upgrade-unfinished")
+    return tx.ciphers.callers.encrypt(json.dumps(Caller(name=name, phone=phone)).encode(), booking.encode())
+
+
+def decrypt_caller(tx: Transaction, ticket: Ticket) -> Caller | None:
+    plaintext = ticket.caller and tx.ciphers.callers.decrypt_or_none(ticket.caller, ticket.id.encode())
+    caller: Caller | None = json.loads(plaintext) if plaintext else None
+    return caller
