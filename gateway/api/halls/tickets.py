@@ -20,6 +20,8 @@ router = make_router("halls", "/halls")
 
 Machine = Annotated[Actor, Security(get_actor, scopes=[TICKETS_SCOPE])]
 _KEY = r"^[A-Za-z0-9_-]{1,64}$"
+# The pattern of 0.5 comes first, so that the compatibility test can see that it still holds.
+_NUMBER = "^[A-Z][0-9]{3}$|^[A-Z]{0,3}[0-9]{1,5}$"
 _OUTLOOK = (
     "`open`; `unstaffed` if no counter is open, so that `minutes` is a guess; `full` if the call would come after "
     "closing time; `closed` if the line issues no numbers now"
@@ -65,7 +67,7 @@ class ArrivalRequest(BaseModel):
 
 class TicketReport(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
-    number: str = Field(pattern="^[A-Z]{0,3}[0-9]{1,5}$", description="such as `A017`, `A1001` or `YA001`")
+    number: str = Field(pattern=_NUMBER, description="such as `A017`, `A1001` or `YA001`")
     line: str | None = Field(None, pattern="^[A-Z]$", description="needed if it is not the number's last letter")
     state: Literal["waiting", "called", "serving", "served", "missed"]
     counter: int | None = Field(None, ge=1, le=999)
