@@ -321,5 +321,5 @@ def test_where_a_machine_calls_the_draft_opens_after_the_agents_own_visit(city, 
 
 def test_the_command_counts_bookings_before_it_withdraws(city, servers):
     city.book(person())
-    result = call_command(servers.environment, "catalogue", "withdraw", ITEM, "--dry-run")
-    assert result.stdout == f"{ITEM}: bookings that would be cancelled: 1\n"
+    _, output, _ = call_command(servers.environment, "catalogue", "withdraw", ITEM, "--dry-run")
+    assert output == f"{ITEM}: bookings that would be cancelled: 1\n"

@@ -26,6 +26,7 @@ from services.cases.documents.evidence_sources.domain import ClaimedQuestion, Re
 from services.cases.documents.results import store as results
 from services.cases.filing.drafts import store as drafts
 from services.cases.filing.drafts.domain import Draft
+from services.cases.hall_queue import store as tickets
 from services.cases.rules.evidence_comparison import FieldComparison, Outcome
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.auth_factors.domain import KEY_PURPOSE
@@ -244,6 +245,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
             ),
             {"id": file, "name": name, "now": NOW},
         )
+        caller = cipher_for(encryption.CALLERS, COOKIE_KEY).encrypt(b"{}", file.encode())
+        tickets.add(session, tickets.Ticket(id=file, hall="h", line="A", day=NOW.date(), state="lapsed", caller=caller))
         absent = {"id": file, "draft": draft.id, "reason": name}
         session.execute(text("INSERT INTO absent_documents VALUES (:id, :draft, NULL, 'd', :reason)"), absent)
         result = str(uuid.uuid4())
