@@ -63,7 +63,7 @@ short-subjects:
   ticket.unavailable: 预约已取消，请另选时间
   ticket.withdrawn: 事项停办，预约已取消
   ticket.relocated: 大厅地址有变，预约仍有效
-  ticket.hall-closed: 大厅关闭，预约已取消，请另选时间
+  ticket.hall-closed: "大厅关闭，已取消{{ starts_at }}"
 
 events:
   case.submitted:

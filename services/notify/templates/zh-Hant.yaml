@@ -63,7 +63,7 @@ short-subjects:
   ticket.unavailable: 預約已取消，請另選時間
   ticket.withdrawn: 事項停辦，預約已取消
   ticket.relocated: 大廳地址有變，預約仍有效
-  ticket.hall-closed: 大廳關閉，預約已取消，請另選時間
+  ticket.hall-closed: "大廳關閉，已取消{{ starts_at }}"
 
 events:
   case.submitted:

@@ -134,13 +134,13 @@ def test_an_operator_sees_the_booking_before_deleting_its_line_and_it_is_then_ca
             revision = re.findall(r'name="revision" value="(\d+)"', operator.get(lines).text)[0]
             return text_of(operator.post(lines, data=fields | {"revision": revision}))
 
-        line = {"letter": "Z", "zh-Hans": "占道", "items": "road-occupation", "opening": "每天 3:07-4:07"}
+        line = {"letter": "Z", "zh-Hans": "占道", "items": "road-occupation", "opening": "每天 9:07-10:07"}
         save(**line, edited="", minutes=10, places=2, bookable=1)
         assert url in text_of(home.get("/halls/civic-centre/book?q=road"))
-        wait_until("the line is offered", lambda: "T03:57" in home.get(url).text)
-        time = f"{day_of(clock.now()) + timedelta(days=2)}T03:07:00+08:00"
+        wait_until("the line is offered", lambda: "T09:57" in home.get(url).text)
+        time = f"{day_of(clock.now()) + timedelta(days=2)}T09:07:00+08:00"
         booking = home.post(url, data={"hall": "civic-centre", "starts_at": time}).raise_for_status().url.path
-        assert "will be cancelled: 1 (03:07)" in save(action="delete", edited="Z")
+        assert "will be cancelled: 1 (09:07)" in save(action="delete", edited="Z")
         assert "Z 占道" in save(action="delete", edited="Z", sure="no")
         assert "Z 占道" not in save(action="delete", edited="Z", sure="yes")
         wait_until("the booking is cancelled", lambda: "no longer offer the service" in home.get(booking).text)

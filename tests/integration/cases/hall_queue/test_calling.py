@@ -330,7 +330,7 @@ class Desk:
 def test_only_the_holders_card_opens_the_draft(do):
     desk, draft = Desk(do), str(uuid.uuid4())
     do(begin_draft, draft, "residence-permit", None, actor=HOLDER)
-    book(do, state="waiting", number="A001", draft=draft)
+    book(do, state="waiting", number="A001", item="residence-permit", draft=draft)
     assert draft not in desk.press("next").text
     assert desk.read_card("stranger") == "/hall/visit/"
     assert desk.read_card("holder") == f"/hall/visit/drafts/{draft}/form"
