@@ -232,7 +232,10 @@ def the_leaver_is_out(journey: Journey) -> None:
     page = journey.old_session.get(f"/joint/{journey.joint}" if journey.joint else f"/cases/{journey.number}")
     journey.record("access.leaver-session", page.status != 200 or journey.item.name not in page.text, page)
     events = {entry["event"] for entry in _inbox(journey, journey.leaver)}
-    journey.record("access.leaver-messages", not events & {"case.approved", "case.refused"}, events)
+    later = {"case.refused", "collection.announced"}
+    if not journey.combination.is_approved_at_once:
+        later.add("case.approved")
+    journey.record("access.leaver-messages", not events & later, events)
 
 
 # 5. Reached: a request or a decision ends in a message on which its reader can act, or in a call task.
