@@ -73,6 +73,7 @@ async def _show(
         dropped_checks=dict.fromkeys(pick(name) for pair in pairs for name in list_dropped_checks(*pair)),
         lower_levels=sorted((before, after) for before, after in levels if after < before),
         weakens_identity=any(_identity_rank(after) < _identity_rank(before) for before, after in pairs),
+        trusts_register=any(after.get("automatic", {}).get("assurance") == 2 for _, after in pairs),
         stays_closed=bool(pairs) and not any(after["online"] for _, after in pairs),
         is_published=is_published,
         url_of_field=url_of_field,

@@ -17,7 +17,7 @@ from services.cases.core.duplicate_claims.queries import lock_repeats
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import list_comparable
 from services.cases.documents.applicant_identity.filer import describe_filer
-from services.cases.filing.automatic import domain, store
+from services.cases.filing.automatic import requirements, store
 from services.cases.filing.automatic.proofs import list_confirmed_answers, load_proofs
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.case import Case
@@ -32,7 +32,7 @@ def list_reasons(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[s
     return [
         *_service_reasons(tx, case, rule),
         *(identity_reasons(tx, rule.assurance) or _naming_reasons(tx, item, form)),
-        *domain.list_reasons(item, form, rule, load_proofs(tx, case, item, form), filing_day(tx.now)),
+        *requirements.list_reasons(item, form, rule, load_proofs(tx, case, item, form), filing_day(tx.now)),
         *_repeat_reasons(tx, case, form),
         *_history_reasons(tx, case, form, rule),
     ]

@@ -22,7 +22,7 @@ from services.cases.documents.evidence.form_comparison import compared_with
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.requirements.outstanding_requests import waived_in
 from services.cases.documents.results.queries import list_ended
-from services.cases.filing.automatic.domain import Proofs
+from services.cases.filing.automatic.requirements import Proofs
 from services.cases.filing.drafts.start_page import list_own_certificates
 from services.cases.filing.eligibility.domain import LACKS, certificate_types_of
 from services.cases.rules.case_number import filing_day

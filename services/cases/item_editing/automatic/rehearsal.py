@@ -20,7 +20,7 @@ from services.cases.catalogue.validation.automatic_rules import is_generated
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.waivers import list_waived
 from services.cases.filing.automatic.checks import IDENTIFYING
-from services.cases.filing.automatic.domain import Proofs, list_reasons
+from services.cases.filing.automatic.requirements import Proofs, list_reasons
 from services.cases.filing.automatic.store import WAS_REFUSED
 from services.cases.filing.eligibility.domain import HOLDS, LACKS
 

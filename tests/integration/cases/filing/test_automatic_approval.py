@@ -308,3 +308,11 @@ def test_a_supervisor_stops_it_with_one_press_and_lists_its_cases(city):
     assert approved["number"] in listed
     assert referred["number"] not in listed
     assert "未经人工审核" in pages.get(f"/cases/{approved['number']}/result").text
+
+
+def test_an_automatic_filing_stays_within_its_budget(city):
+    ann = Applicant(city)
+    with counting(city.database) as statements:
+        case = ann.call("submit_case", "plain", ann.form, account=ann.account)
+    assert case["is_automatic"]
+    assert len(statements) <= 40, statements

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from onehall.contracts.automatic_approval import REASONS
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.filing.automatic.domain import Proofs, list_reasons
+from services.cases.filing.automatic.requirements import Proofs, list_reasons
 from services.cases.item_editing.validation_errors import problems_across
 from tests.support.repository import ROOT
 
