@@ -40,6 +40,7 @@ from gateway.http.routing import MergeSlashesMiddleware, RouteIndex, with_prefix
 from gateway.inbound import sms_callbacks, wechat_chat
 from gateway.live_updates.broker_listener import consume_forever
 from gateway.live_updates.listeners import Listeners
+from gateway.pages.archive.pdf_content import describe_pdfs
 from gateway.pages.auth import oauth_endpoints
 from gateway.pages.cases.worklist import COUNTS_SECONDS
 from gateway.pages.routes import ROUTERS
@@ -172,6 +173,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.place_picture = HomePicture.read(settings.place_picture) if settings.place_picture else None
     app.state.branding = None
     app.state.site_pictures = SitePictures(rpc)
+    app.state.describe_case_file = describe_pdfs
     app.state.zone = ZoneInfo(settings.time_zone)
 
 

@@ -9,7 +9,7 @@ from typing import Final
 
 from chassis.domain.places import Places
 from chassis.runtime.service import ActorProvider, Service
-from onehall.contracts.actors import WORK_SCOPE, Actor
+from onehall.contracts.actors import ARCHIVE_SCOPE, WORK_SCOPE, Actor
 
 log = logging.getLogger(__name__)
 _COMPETENT: Final = ("officer", "supervisor")
@@ -53,7 +53,7 @@ def _scopes_at(actor: Actor, region: str | None) -> tuple[str, ...]:
     if region is not None or actor.subject != actor.client:
         return actor.scopes
     _warn_unknown_hall(actor.hall)
-    return tuple(scope for scope in actor.scopes if scope not in ("cases", WORK_SCOPE))
+    return tuple(scope for scope in actor.scopes if scope not in ("cases", WORK_SCOPE, ARCHIVE_SCOPE))
 
 
 @cache

@@ -94,9 +94,9 @@ def record_all(
     if actor.act is None and any(data_access.viewer.role == CLERK for data_access in accesses):
         actor = actor.as_staff(CLERK)
     by_key = {_key(actor, data_access): data_access for data_access in accesses}
-    claimed = set[bytes]()
+    claimed = {key for key, data_access in by_key.items() if data_access.what == access.CASE_FILE}
     for window in (DEDUPLICATION_WINDOW, CLIENT_DEDUPLICATION_WINDOW):
-        keys = [key for key, data_access in by_key.items() if _window(data_access) == window]
+        keys = [key for key, data_access in by_key.items() if key not in claimed and _window(data_access) == window]
         claimed |= cooldown_keys.claim(session, keys, window, now)
     outbox.add_alone(
         session, [_event(event, actor, data_access) for key, data_access in by_key.items() if key in claimed], actor

@@ -360,6 +360,7 @@ class CaseFile(StaffFields):
     questions: NotRequired[QuestionThread]
     opinions: NotRequired[list[dict[str, Any]]]
     answer_changes: NotRequired[list[AnswerChange]]
+    may_export: NotRequired[bool]
     moves_files: NotRequired[bool]
     undoable: NotRequired[int]
     declaration_check: NotRequired[dict[str, Any]]

@@ -3,7 +3,7 @@ authentication, is directly in this folder."""
 
 from gateway.api.account import access_log, companies, inbox, mandates
 from gateway.api.bulletins import bulletins
-from gateway.api.cases import cases, notification_status, progress
+from gateway.api.cases import archive, cases, notification_status, progress
 from gateway.api.casework import answer_changes, applicant_questions, notes, second_officer_confirmation, step_records
 from gateway.api.counter import identity_assurance, presence_proofs
 from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
@@ -27,6 +27,7 @@ ROUTERS = tuple(
         applicant_questions,
         step_records,
         answer_changes,
+        archive,
         progress,
         joint_cases,
         results,

@@ -22,13 +22,14 @@ from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import identity
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics
-from onehall.contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
+from onehall.contracts.actors import ARCHIVE_SCOPE, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
 from onehall.contracts.errors import SessionEnded
 from onehall.contracts.evidence import ANSWER_SCOPE
 
 SCOPES = {
     "cases": "File and follow cases, rate them, read the inbox",
     WORK_SCOPE: "Work on the cases that are assigned to the program (case systems of departments)",
+    ARCHIVE_SCOPE: "Download the files of ended cases (archive systems of departments)",
     FILE_SCOPE: "File cases for people whom the organisation has identified (programs of partners with an agreement)",
     "events": "Subscribe to the events of cases (programs of departments and of organisations with an agreement)",
     ANSWER_SCOPE: "Answer requests for evidence (programs of organisations with an agreement)",
@@ -78,6 +79,14 @@ async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_s
     actor = await _actor_of(request)
     if not (actor.has_scope("events") or (actor.has_role("officer") and actor.has_scope("cases"))):
         raise InsufficientScope("events")
+    return actor
+
+
+async def get_archivist(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+    """Return an archive's system, or an officer with the scope `cases`. Raise `InsufficientScope` for anybody else."""
+    actor = await _actor_of(request)
+    if not (actor.has_scope(ARCHIVE_SCOPE) or (actor.has_role("officer") and actor.has_scope("cases"))):
+        raise InsufficientScope(ARCHIVE_SCOPE)
     return actor
 
 

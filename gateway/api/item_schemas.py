@@ -356,6 +356,9 @@ class Item(BaseModel):
     automatic: dict[str, Any] | None = Field(
         default=None, description="present if a case in which everything is proved is approved at its filing"
     )
+    retention: Literal[10, 30, "permanent"] | None = Field(
+        default=None, description="for how many years the archive keeps its case files"
+    )
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )

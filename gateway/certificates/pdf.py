@@ -9,6 +9,7 @@ import json
 import re
 import threading
 import unicodedata
+from collections import defaultdict
 from collections.abc import Iterable
 from functools import cache, lru_cache
 from pathlib import Path
@@ -39,9 +40,8 @@ _JOINED: Final = re.compile("[\u064b-\u0655\u0670\u0f71-\u0fbc]")
 _DOCUMENT: Final = _HERE / "document.typ"
 _ONE: Final = _HERE / "one_character.typ"
 _MAX_TESTED: Final = 50
-_COMPILER_LOCK = threading.Lock()
-"""The lock for the compiler. There is only one compiler, since it keeps the fonts in memory, and it works for one
-caller at a time. A page takes 0.01 seconds."""
+_LOCKS: Final[defaultdict[Path, threading.Lock]] = defaultdict(threading.Lock)
+"""Each template has one compiler, which works for one caller at a time. A page takes 0.01 seconds."""
 
 
 class RenderingFailed(Exception):
@@ -64,7 +64,7 @@ def render_with_page_images(data: dict[str, Any], template: Path = _DOCUMENT) ->
     """Return the same PDF as `render`, and also a PNG of each page. The pictures are for a browser that prints the
     document but must not keep a file."""
     document, text = _render(data, template)
-    with _COMPILER_LOCK:
+    with _LOCKS[template]:
         drawn = _compiler(str(template)).compile(format="png", ppi=_DPI, sys_inputs={"said": text})
     return document, [drawn] if isinstance(drawn, bytes) else drawn
 
@@ -113,7 +113,7 @@ def _rare(text: str) -> list[str]:
 
 @lru_cache(maxsize=5_000)
 def _is_printed(character: str) -> bool:
-    with _COMPILER_LOCK:
+    with _LOCKS[_ONE]:
         try:
             _compiler(str(_ONE)).compile(format="pdf", sys_inputs={"said": character}, pdf_standards=_STANDARDS)
         except typst.TypstError:
@@ -122,7 +122,7 @@ def _is_printed(character: str) -> bool:
 
 
 def _compile(text: str, template: Path) -> bytes:
-    with _COMPILER_LOCK:
+    with _LOCKS[template]:
         document: bytes = _compiler(str(template)).compile(
             format="pdf", sys_inputs={"said": text}, pdf_standards=_STANDARDS, timestamp=0
         )

@@ -54,6 +54,10 @@ class ObjectMissing(FileNotFoundError):
     """The store responds and has other files, but not this object. Its argument is the id of the file."""
 
 
+class ObjectTruncated(OSError):
+    """The store responds, but has only the beginning of this object."""
+
+
 async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
     """Run a function in a thread and return its result, so that a slow disk or S3 does not delay other requests. Files
     have a thread pool of their own, with a limited number of threads."""
@@ -245,7 +249,7 @@ class _Joined(io.RawIOBase):
                 except FileNotFoundError as error:
                     raise self._not_found() from error
                 if not read:
-                    raise OSError("an object is shorter than it was written")
+                    raise ObjectTruncated("an object is shorter than it was written")
                 buffer[: len(read)] = read
                 self._position += len(read)
                 return len(read)

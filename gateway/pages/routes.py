@@ -26,6 +26,7 @@ from gateway.pages.account import (
 from gateway.pages.admin import audit_log, failed_deliveries, notification_templates, staff_accounts, staff_invitations
 from gateway.pages.app import home as app
 from gateway.pages.app import manifest_and_service_worker, offline
+from gateway.pages.archive import case_files
 from gateway.pages.auth import otp_sign_in, passkeys, password_reset, sign_in, signed_out, two_factor
 from gateway.pages.bulletins import editor, public
 from gateway.pages.bulletins import uploads as bulletin_uploads
@@ -329,5 +330,6 @@ _add(item_parts.router)
 _add(item_agreement.router)
 _add(standard_texts.router)
 _add(case_systems.router)
+_add(case_files.router)
 for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):
     _add(page_router)

@@ -23,6 +23,8 @@ ROLES: Final = ("clerk", "officer", "operator", "auditor", PROGRAM, PARTNER, CLI
 
 # codes for what they accessed
 CASE: Final = "case"
+CASE_FILE: Final = "case-file"
+"""In the access log: somebody downloaded the whole record of a case. Each download is an entry."""
 HISTORY: Final = "history"
 DOCUMENT: Final = "document"
 DRAFT: Final = "draft"
@@ -55,6 +57,7 @@ STAFF: Final = "staff"
 WHATS: Final = (
     *(CASE, HISTORY, DOCUMENT, DRAFT, EVIDENCE, CONTACT, PROFILE, IDENTITY, LOOK_UP, ACCESS_LOG, MANDATE),
     RESULT,
+    CASE_FILE,
     STAFF,
     EXPORT,
     ACCOUNT,

@@ -29,6 +29,8 @@ IN_PERSON = 3
 _SELF_REGISTERED = re.compile(r"dyn-[0-9a-f]{24}")
 WORK_SCOPE = "cases:work"
 """The scope of a department's own case system. Cases can be assigned to it, as to an officer."""
+ARCHIVE_SCOPE = "cases:archive"
+"""The scope of a department's archive system. It gets the packages of ended cases, and nothing else."""
 TICKETS_SCOPE = "tickets"
 """The scope of a hall's queue machine."""
 

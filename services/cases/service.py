@@ -10,6 +10,7 @@ from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import AccountErased
 from services.cases import account_erasure, account_merge, personal_data_export
+from services.cases.archive.service import ArchiveEntrypoints
 from services.cases.casework.service import CaseworkEntrypoints
 from services.cases.catalogue_entrypoints import CatalogueEntrypoints
 from services.cases.city_entrypoints import CityEntrypoints
@@ -30,6 +31,7 @@ class CasesService(
     IntegrationEntrypoints,
     ListEntrypoints,
     ReportEntrypoints,
+    ArchiveEntrypoints,
     HallQueueEntrypoints,
     ItemEditingEntrypoints,
     FilingEntrypoints,

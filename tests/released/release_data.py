@@ -16,8 +16,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from pathlib import Path
 
+import httpx2
 import psycopg2
 import pytest
+from tests.support.checks.case_packages import add_archive_client, open_batch
 
 from chassis.db import feature_gates
 from chassis.db.database import Database
@@ -27,6 +29,7 @@ from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
+from services.cases.rules.workflow.states import ENDED
 from tests.conftest import PORT, STATE
 from tests.support.cases.city import Replica
 from tests.support.factories.demo_users import People
@@ -153,6 +156,23 @@ def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[
         patch.setattr("cli.common.process_status._local_ports", lambda: ports)
         run_command(platform.environment, "upgrade", "finish")
     require_open(gates)
+
+
+def require_case_files(platform: Platform) -> None:
+    """Check that each department's archive gets a valid package of every ended case, with all its files."""
+    with psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"]) as connection:
+        cursor = connection.cursor()
+        cursor.execute("SELECT number, department FROM cases WHERE status IN %s", [ENDED])
+        ended = dict(cursor.fetchall())
+    connection.close()
+    packages = {}
+    for department in set(ended.values()):
+        url = f"{platform.base_url}/api/v1/archive/batch?internal=true"
+        packages |= open_batch(httpx2.get(url, headers=add_archive_client(platform, department), timeout=120))
+    assert ended
+    assert packages.keys() == ended.keys()
+    for package in packages.values():
+        assert not {"file-lost", "file-damaged", "key-lost"} & {kind for kind, _ in package.gaps}
 
 
 def restore(url: str, dump: Path) -> None:

@@ -14,6 +14,7 @@ from chassis.migrate import migrate
 from onehall.contracts.topology import SERVICES
 from onehall.local import database
 from tests.released.release_data import (
+    require_case_files,
     require_gates_open_at_finish,
     require_own_services,
     require_same_places,
@@ -146,3 +147,4 @@ def schema(url):
 
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
+    require_case_files(platform)

@@ -13,6 +13,7 @@ import psycopg2
 import pytest
 
 from tests.released.release_data import (
+    require_case_files,
     require_gates_open_at_finish,
     require_own_services,
     require_same_places,
@@ -90,3 +91,4 @@ def test_new_case_can_be_filed_and_closed(people):
 
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
+    require_case_files(platform)

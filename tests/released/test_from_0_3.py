@@ -7,6 +7,7 @@ import httpx2
 import pytest
 
 from tests.released.release_data import (
+    require_case_files,
     require_gates_open_at_finish,
     require_own_services,
     require_same_places,
@@ -117,3 +118,4 @@ def test_third_party_client_keeps_its_grant_without_staff_rights(platform, conse
 
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
+    require_case_files(platform)

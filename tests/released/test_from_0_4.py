@@ -12,6 +12,7 @@ import pytest
 
 from onehall.contracts import topology
 from tests.released.release_data import (
+    require_case_files,
     require_gates_open_at_finish,
     require_own_services,
     require_same_places,
@@ -142,3 +143,4 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
 
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
+    require_case_files(platform)

@@ -16,6 +16,7 @@ import pytest
 from onehall.contracts import topology
 from onehall.contracts.release import VERSION, commit
 from tests.released.release_data import (
+    require_case_files,
     require_gates_open_at_finish,
     require_own_services,
     upgraded,
@@ -227,4 +228,5 @@ def test_new_features_wait_until_the_upgrade_is_finished(people, platform):
 
     assert read_company() == (COMPANY, "unknown")
     require_gates_open_at_finish(platform, open_before=["0.5"])
+    require_case_files(platform)
     wait_until("the company is announced", lambda: read_company() == (COMPANY, "registered"))

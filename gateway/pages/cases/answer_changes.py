@@ -68,6 +68,11 @@ def _describe_answers(file: CaseFile, view: AnswerChange, translate: Catalogue) 
         return []
     before = FilledForm.filled(file["item"], view["before"] or {}, translate)
     after = FilledForm.filled(file["item"], file["case"]["form"] if view["after"] is None else view["after"], translate)
+    return compare_answers(before, after, view)
+
+
+def compare_answers(before: FilledForm, after: FilledForm, view: AnswerChange) -> list[ChangedAnswer]:
+    translate = after.translate
     old = _fields_by_key(before)
     new = _fields_by_key(after)
     answers = [
@@ -80,7 +85,7 @@ def _describe_answers(file: CaseFile, view: AnswerChange, translate: Catalogue) 
             is_unrequested=key in (view["unrequested"] or ()),
             is_of_removed_row=key not in new,
         )
-        for key in view["changed"]
+        for key in view["changed"] or ()
         if (field := new.get(key) or old.get(key))
     ]
     return sorted(answers, key=lambda answer: not answer.is_unrequested)

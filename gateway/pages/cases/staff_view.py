@@ -172,6 +172,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "call": file.get("call"),
         "call_note": text_in(posted, "call_note"),
         # the documents to which a file can move
+        "may_export": file.get("may_export", False),
         "slots": [*action_forms.documents_of(file, page.translate)] if file.get("moves_files") else [],
         "second_officer": waiting,
         "opinions": file.get("opinions", ()),

@@ -65,6 +65,9 @@ def _about(e: Editing) -> Iterator[Field]:
     yield field(e, "themes", "checks", options=options(e, "theme.", themes), is_rare=True)
     yield field(e, "keywords.en", "lines", value=words.get("en"), write=partial(write_words, "en"), is_rare=True)
     yield field(e, "official_code", "plain", is_rare=True)
+    if "parts" not in e.source:
+        periods = {period: e.t.word("retention", period or "unset") for period in ("", 10, 30, "permanent")}
+        yield field(e, "retention", "select", options=periods, is_rare=True)
 
 
 def _who(e: Editing) -> Iterator[Field]:

@@ -42,6 +42,7 @@ _FAMILIES: Final = {
     **{key: key for key in ("kind", "audience", "level", "assurance", "department", "region")},
     "channels": "channel",
     "handling": "handling",
+    "retention": "retention",
     "collection": "item-collection",
     "effect": "result-effect",
     "holder": "document-holder",

@@ -40,6 +40,7 @@ _WORK: Final = (
     ({"officer"}, Link("department", "/department/items", "opening.title", "forms")),
     ({"officer"}, Link("department", "/department/texts", "navigation.texts", "blockquote")),
     ({"officer"}, Link("department", "/department/bulletins", "navigation.bulletins", "speakerphone")),
+    ({"supervisor"}, Link("department", "/department/archive", "archive.page-title", "download")),
     ({"officer"}, Link("department", "/work/systems", "workplace.systems", "plug")),
     ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
     ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),

@@ -256,6 +256,8 @@ def file_of(
         file["unseen"] = documents["missing"] + documents["may_follow"]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
         file["granted_before"] = result_queries.granted_before(tx, number, item)
+    if case.status in states.ENDED and roles.is_competent(tx.actor, case):
+        file["may_export"] = True
     add_licence(tx, file, item, case, form)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)

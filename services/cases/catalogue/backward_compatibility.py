@@ -55,6 +55,7 @@ NEW_KEYS: Final = {
             "documents.may_be_absent",
             *("result.annex", "result.collection", "result.validity", "documents.only_any"),
             "result.effect",
+            "retention",
             "verified_identity",
         ),
         of_question=("x-convert-units", "x-identifies", "x-list-other", "x-reworded", "x-not-past", "x-show-any"),

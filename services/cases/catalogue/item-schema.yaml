@@ -93,6 +93,8 @@ properties:
   verified_identity: {enum: [required, optional]}
   # wholly online, checked online and finished in person, or at a counter only. Without it, pages claim none of these
   handling: {enum: [online, visit, counter]}
+  # for how many years the archive keeps the case files
+  retention: {enum: [10, 30, permanent]}
   # false if nobody may apply for another person
   agents: {type: boolean}
   # applications in which everything is proved are approved at their filing

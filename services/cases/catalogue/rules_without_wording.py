@@ -30,6 +30,7 @@ _CHANGES_NO_FORM: Final = (
     "service",
     "generated",
     "guide",
+    "retention",
     "handling",
     "agents",
     "automatic",

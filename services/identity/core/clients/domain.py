@@ -9,13 +9,30 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from onehall.contracts import broker_accounts
-from onehall.contracts.actors import CHANNELS, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, has_registered_itself
+from onehall.contracts.actors import (
+    ARCHIVE_SCOPE,
+    CHANNELS,
+    FILE_SCOPE,
+    TICKETS_SCOPE,
+    WORK_SCOPE,
+    has_registered_itself,
+)
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.evidence import ANSWER_SCOPE, may_answer_evidence
 from onehall.contracts.filters import is_part
 from services.identity.core.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
-MACHINE_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect", TICKETS_SCOPE)
+MACHINE_SCOPES = (
+    WORK_SCOPE,
+    FILE_SCOPE,
+    "contacts",
+    "codes",
+    "events",
+    ANSWER_SCOPE,
+    "introspect",
+    TICKETS_SCOPE,
+    ARCHIVE_SCOPE,
+)
 """Scopes that give access to the data of everybody. Only machine clients (client credentials grant) can have them,
 because no person can give this permission."""
 
@@ -213,7 +230,8 @@ def _work_errors(client: Client) -> list[Fault]:
     is_queue_machine = set(client.scopes) == {TICKETS_SCOPE}
     if TICKETS_SCOPE in client.scopes and client.hall is None:
         errors.append(Fault(pointer="/hall", rule="required", value=None))
-    if client.department is None and not is_queue_machine and (WORK_SCOPE in client.scopes or client.hall is not None):
+    reads_cases = WORK_SCOPE in client.scopes or ARCHIVE_SCOPE in client.scopes
+    if client.department is None and not is_queue_machine and (reads_cases or client.hall is not None):
         errors.append(Fault(pointer="/department", rule="required", value=None))
     if WORK_SCOPE in client.scopes and len(client.id) > MAX_ASSIGNEE_LENGTH:
         errors.append(Fault(pointer="/id", rule="maxLength", value=MAX_ASSIGNEE_LENGTH))

@@ -1,0 +1,291 @@
+"""The content of a case's package. The JSON Schema of `case.json` is generated from these types and their docstrings,
+so they are public: within a `SCHEMA_VERSION`, only add to them."""
+
+from typing import Any, Final, Literal
+
+# pydantic cannot read the class of Python 3.11
+from typing_extensions import TypedDict
+
+SCHEMA_VERSION: Final = 1
+
+Texts = dict[str, str]
+Retention = Literal[10, 30, "permanent"]
+Origin = Literal["file", "original-seen", "evidence", "declaration", "waived", "stated-absent"]
+FileOrigin = Literal["uploaded", "reused", "department", "answer", "step", "sealed", "withdrawn-seal", "issued", "copy"]
+GapKind = Literal[
+    "file-lost",
+    "file-damaged",
+    "file-unchecked",
+    "key-lost",
+    "answers-not-kept",
+    "filer-not-recorded",
+    "decider-not-named",
+    "result-not-kept",
+    "seal-awaited",
+    "no-sealed-file",
+    "copy-without-photo",
+    "former-system",
+    "department-system",
+]
+
+
+class Gap(TypedDict):
+    """Something that the package lacks. `about` is a file's path, a result's number, a time, or a name."""
+
+    kind: GapKind
+    about: str | None
+
+
+class File(TypedDict):
+    """`path` is relative to `data/`, and `name` is the uploader's. `belongs_to` is the code of a document or a step,
+    the number of a result, or the sequence of an answer. `is_removed` says that a correction has removed its row."""
+
+    path: str
+    name: str | None
+    origin: FileOrigin
+    belongs_to: str
+    at: str
+    media_type: str | None
+    length: int
+    sha256: str | None
+    is_removed: bool
+    is_included: bool
+
+
+class Party(TypedDict):
+    """A party as it was at the filing. A `stated-company` was only typed into a person's form."""
+
+    role: Literal["applicant", "agent", "stated-company"]
+    kind: Literal["person", "company"]
+    name: str | None
+    credit_code: str | None
+    identity: Literal["verified", "unverified", "not-recorded"]
+    verified_by: str | None
+    current_name: str | None
+
+
+class Person(TypedDict):
+    """Somebody who has acted. `system` is the department's own system in which they did."""
+
+    account: str
+    name: str | None
+    system: str | None
+
+
+class Entry(TypedDict):
+    """An entry of the history. `by` is null for the platform, and in an imported history (`sequence` below 1).
+    `asked_by` has asked for what a second officer confirmed here."""
+
+    sequence: int
+    at: str
+    event: str
+    role: str
+    by: Person | None
+    asked_by: Person | None
+    channel: str
+    hall: str | None
+    note: str | None
+    details: dict[str, Any]
+    is_undone: bool
+    is_visit: bool
+    is_automatic: bool
+
+
+class Correction(TypedDict):
+    """The whole form before and after a correction. Null is unknown."""
+
+    sequence: int | None
+    at: str
+    event: str
+    changed: list[str] | None
+    unrequested: list[str] | None
+    before: dict[str, Any] | None
+    after: dict[str, Any] | None
+
+
+class Declaration(TypedDict):
+    """With `is_demanded`, staff have asked for the document after all."""
+
+    text: Texts
+    at: str
+    role: str
+    is_demanded: bool
+
+
+class Field(TypedDict):
+    name: str
+    title: Texts
+    value: Any
+    format: str | None
+    labels: dict[str, Texts]
+    unit: Texts | None
+
+
+class Evidence(TypedDict):
+    """A document that came from its issuer. `explanation` is the applicant's, for differences from the form."""
+
+    type: str
+    source: str
+    source_name: Texts | None
+    origin: str | None
+    consented_at: str | None
+    answered_at: str | None
+    valid_until: str | None
+    fields: list[Field]
+    explanation: str | None
+
+
+class Document(TypedDict):
+    """A document that the service asked for. Without `origins`, nothing was recorded for it."""
+
+    code: str
+    name: Texts
+    is_required: bool
+    origins: list[Origin]
+    absence_reason: str | None
+    declaration: Declaration | None
+    evidence: Evidence | None
+
+
+class Download(TypedDict):
+    at: str
+    role: str
+    channel: str
+
+
+class Result(TypedDict):
+    """`status` is that of the day of the export. `ends` and `ended_by` are numbers of results: those that this one has
+    replaced or cancelled, and the one that did so to it."""
+
+    number: str
+    name: Texts
+    decision: str
+    issuer: Texts
+    issued_on: str
+    valid_from: str | None
+    valid_until: str | None
+    status: str
+    ended_at: str | None
+    end_reason: str | None
+    ends: list[str]
+    ended_by: str | None
+    fields: list[Field]
+    annex: list[dict[str, Any]]
+    downloads: list[Download]
+
+
+class Licence(TypedDict):
+    """What was applied for. `held` is the number of the licence to act on, or `paper` if OneHall does not have it."""
+
+    effect: str
+    name: Texts
+    held: str | None
+
+
+class Service(TypedDict):
+    code: str
+    official_code: str | None
+    version: int
+    name: Texts
+
+
+class Office(TypedDict):
+    code: str
+    name: Texts
+
+
+class CaseRecord(TypedDict):
+    """An ended case. `department` had it at its end, and `successor` has taken over that work since. `retention` is in
+    years, or null if the service states none. Times are in UTC."""
+
+    schema_version: int
+    exported_at: str
+    number: str
+    joint_number: str | None
+    references: list[dict[str, str]]
+    service: Service
+    region: str
+    authority: Office
+    department: Office
+    successor: Office | None
+    retention: Retention | None
+    channel: str
+    route: str | None
+    partner: str | None
+    papers: str | None
+    submitted_at: str
+    ended_at: str
+    outcome: str
+    decision: Entry
+    licence: Licence | None
+    parties: list[Party]
+    answers: dict[str, Any]
+    comparisons: dict[str, str]
+    corrections: list[Correction]
+    history: list[Entry]
+    documents: list[Document]
+    declaration_check: str | None
+    results: list[Result]
+    files: list[File]
+    gaps: list[Gap]
+
+
+class InternalEntry(TypedDict):
+    """`about` is the step of a record, the department that was asked for an opinion, or the action to confirm."""
+
+    kind: Literal["note", "opinion-request", "opinion", "confirmation-request", "step-record"]
+    at: str
+    by: Person | None
+    about: str | None
+    text: str | None
+    answers: dict[str, Any] | None
+
+
+class InternalRecord(TypedDict):
+    """What only staff may read. `referral_reasons` say why an automatic service has left the case to an officer."""
+
+    schema_version: int
+    entries: list[InternalEntry]
+    referral_reasons: list[str]
+    files: list[File]
+    gaps: list[Gap]
+
+
+class StoredFile(TypedDict):
+    """A sealed file has no `parts`: its one object is named after its digest."""
+
+    id: str
+    parts: list[tuple[str, int]] | None
+
+
+class Export(TypedDict):
+    """What the gateway packs. `stored` has the files by path, and `printed` the results' documents by number."""
+
+    record: CaseRecord
+    internal: InternalRecord | None
+    service: dict[str, Any]
+    stored: dict[str, StoredFile]
+    printed: dict[str, dict[str, Any]]
+
+
+class EndedCase(TypedDict):
+    """`bytes` estimates the size of its package."""
+
+    number: str
+    item: str
+    item_name: Texts
+    outcome: str
+    ended_at: str
+    retention: Retention | None
+    bytes: int
+
+
+class EndedCases(TypedDict):
+    """One batch. `withheld` counts the cases in its range in which the caller has a conflict of interest. `last` is
+    the cursor of its end, and `next_changed_since` is for the next run."""
+
+    items: list[EndedCase]
+    withheld: int
+    last: str | None
+    next: str | None
+    next_changed_since: str

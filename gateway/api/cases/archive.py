@@ -1,0 +1,86 @@
+"""Case files for a review, a court or an archive: one package, or a batch."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Annotated, Any, Final
+
+from fastapi import Depends, Query, Request, Security
+from pydantic import AwareDatetime, BaseModel, Field
+from starlette.responses import JSONResponse, Response
+
+from chassis.domain.case_record import EndedCases, Retention
+from gateway.api.authentication import Services, get_archivist
+from gateway.api.router_factory import make_router
+from gateway.api.schemas import FILE, Cursor, Language, Text
+from gateway.archive.download import Download
+from gateway.rpc_methods import cases
+from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
+
+router = make_router("archive")
+
+Archivist = Annotated[Actor, Security(get_archivist, scopes=[ARCHIVE_SCOPE])]
+Internal = Annotated[bool, Query(description="adds the folder `internal`, which the applicant must not get")]
+PdfLanguage = Annotated[Language, Query(description="the language of the PDFs and of the transfer list")]
+_ZIP: Final[dict[int | str, dict[str, Any]]] = {
+    200: {"content": {"application/zip": FILE}, "description": "a ZIP with one bag (BagIt, RFC 8493) for each case"}
+}
+
+
+class EndedCase(BaseModel):
+    number: str
+    item: str
+    item_name: dict[str, str]
+    outcome: str = Field(description="`approved`, `refused`, `not_accepted`, `withdrawn` or `lapsed`")
+    ended_at: datetime
+    retention: Retention | None = Field(description="in years; null if the service states none")
+    bytes: int = Field(description="an estimate of the package's size")
+
+
+class EndedCaseList(BaseModel):
+    items: list[EndedCase]
+    withheld: int = Field(description="how many cases are left out for a supervisor's conflict of interest")
+    last: str | None = Field(description="the end of this batch, for its download")
+    next: str | None
+    next_changed_since: datetime = Field(description="keep that of a run's first page for the next run")
+
+
+async def _find_batch(
+    services: Services,
+    actor: Archivist,
+    ended_from: Annotated[date | None, Query(description="ended on this day or later")] = None,
+    ended_until: Annotated[date | None, Query(description="ended on this day or earlier")] = None,
+    changed_since: Annotated[AwareDatetime | None, Query(description="ended or changed since this time")] = None,
+    cursor: Cursor = None,
+    last: Annotated[Text | None, Query(max_length=200, description="`last` of the list, to get its range")] = None,
+) -> EndedCases:
+    start, end, since = (value.isoformat() if value else None for value in (ended_from, ended_until, changed_since))
+    return await services.by(actor).call(cases.list_ended_cases, start, end, since, cursor, last)
+
+
+Batch = Annotated[EndedCases, Depends(_find_batch)]
+
+
+@router.get("/archive/cases", response_model=EndedCaseList)
+async def list_ended_cases(batch: Batch) -> Response:
+    """List the department's ended cases by number. A page is one batch: up to 200 cases or about 1 GB."""
+    return JSONResponse(batch)
+
+
+@router.get("/archive/batch", response_class=Response, responses=_ZIP)
+async def download_batch(
+    request: Request, actor: Archivist, batch: Batch, internal: Internal = False, lang: PdfLanguage = "zh-Hans"
+) -> Response:
+    """Download the packages of one page of that list, with a transfer list."""
+    return await Download(request, actor, with_internal=internal, language=lang).send_batch(batch)
+
+
+@router.get("/cases/{number:code}/package", response_class=Response, responses=_ZIP)
+async def download_package(
+    request: Request, actor: Archivist, number: str, internal: Internal = False, lang: PdfLanguage = "zh-Hans"
+) -> Response:
+    """Download the whole record of an ended case. The applicant sees each download in the access log.
+
+    The response is 409 for an open case, and 429 while too many downloads run.
+    """
+    return await Download(request, actor, with_internal=internal, language=lang).send_case(number)

@@ -1,0 +1,157 @@
+"""The documents of a case: where each came from, or why it is lacking."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.domain.case_record import Declaration, Document, Evidence, Field, FileOrigin, Origin
+from onehall.contracts import questions
+from onehall.contracts.questions import conditional_documents
+from services.cases.archive.inventory import Inventory
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.documents.absences import store as absences
+from services.cases.documents.attachments import step_files
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.attachments.waivers import list_waived
+from services.cases.documents.declarations import store as declarations
+from services.cases.documents.declarations.domain import DECLARATION_TEXTS
+from services.cases.documents.evidence import form_comparison
+from services.cases.documents.evidence import store as evidence_store
+from services.cases.documents.evidence.domain import USED
+from services.cases.documents.evidence.views import evidence_view
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import documents_seen, requests_in
+
+_CODES_IN_PART: Final = text("SELECT code, code_in_part(:number, code) AS own FROM unnest(:codes) AS code")
+
+
+def collect_documents(
+    tx: Transaction,
+    case: Case,
+    inventory: Inventory,
+    *,
+    forms: Sequence[Mapping[str, Any]],
+    history: Sequence[Any],
+    attached: Sequence[Attachment],
+) -> list[Document]:
+    """`forms` are all versions of the answers, the last one first."""
+    item = tx.item(case.item, case.item_version)
+    evidence = _load_used_evidence(tx, case, inventory)
+    declared = _load_declarations(tx, case)
+    absent = absences.load_of_cases(tx, [case.number])[case.number]
+    seen = documents_seen(history)
+    named = {*evidence, *declared, *seen, *(file.document for file in attached if file.joint is None)}
+    named.update(code for request in requests_in(history) for code in request.documents)
+    asked = _list_asked(item, forms, named)
+    _add_files(tx, case, inventory, attached, asked)
+    provided: dict[Origin, Collection[str]] = {
+        "file": {file["belongs_to"] for file in inventory.files if file["origin"] != "step"},
+        "original-seen": seen,
+        "evidence": evidence,
+        "declaration": declared,
+        "waived": list_waived({"documents": asked.values()}, case.applicant, is_identified=case.is_identified),
+        "stated-absent": absent,
+    }
+    return [
+        {
+            "code": code,
+            "name": described["name"],
+            "is_required": questions.Document.of(described).is_required,
+            "origins": [origin for origin, codes in provided.items() if code in codes],
+            "absence_reason": absent.get(code),
+            "declaration": declared.get(code),
+            "evidence": evidence.get(code),
+        }
+        for code, described in asked.items()
+    ]
+
+
+def _list_asked(
+    item: ServiceItem, forms: Sequence[Mapping[str, Any]], named: Collection[str]
+) -> dict[str, dict[str, Any]]:
+    asked: dict[str, dict[str, Any]] = {}
+    for form in forms:
+        outdated = {} if form is forms[0] else {"required": False}
+        for described in conditional_documents.resolve(item.description, form, named).get("documents", ()):
+            asked.setdefault(described["code"], described | outdated)
+    return asked
+
+
+def _add_files(
+    tx: Transaction, case: Case, inventory: Inventory, attached: Sequence[Attachment], asked: Collection[str]
+) -> None:
+    steps = tx.item(case.item, case.item_version).procedure.steps
+    removed = _find_removed_codes(tx, case, attached)
+    for file in attached:
+        code = removed.get(file.id, file.document)
+        if file.is_of_step:
+            step = steps[step_files.key_of(file)[1]]
+            if not step.is_staffs:
+                inventory.add_attachment("documents", file, "step", step.code)
+        elif file.is_answer_photo:
+            inventory.add_attachment("documents", file, "answer", code.rpartition(".")[2])
+        # the parts of a joint case share their files, and each gets only what it has asked for
+        elif not file.is_result and (file.joint is None or code in asked):
+            inventory.add_attachment("documents", file, _find_origin(file), code)
+
+
+def _find_removed_codes(tx: Transaction, case: Case, attached: Sequence[Attachment]) -> dict[str, str]:
+    """Map the ids of files whose rows were removed to the codes that their documents had in this case."""
+    codes = {file.id: file.document.split(".", 2)[2] for file in attached if file.is_set_aside}
+    shared = [file.id for file in attached if file.is_set_aside and file.joint]
+    if not shared:
+        return codes
+    rows = tx.session.execute(_CODES_IN_PART, {"number": case.number, "codes": list(codes.values())})
+    own = {row.code: row.own for row in rows}
+    return codes | {file_id: own[codes[file_id]] for file_id in shared}
+
+
+def _find_origin(file: Attachment) -> FileOrigin:
+    if file.added_by:
+        return "department"
+    return "reused" if file.is_reused else "uploaded"
+
+
+def _load_declarations(tx: Transaction, case: Case) -> dict[str, Declaration]:
+    return {
+        declaration.document: {
+            "text": dict(DECLARATION_TEXTS[declaration.words]),
+            "at": time_view(declaration.declared_at),
+            "role": declaration.role,
+            "is_demanded": declaration.demanded_at is not None,
+        }
+        for declaration in declarations.list_of_case(tx.session, case.number)
+    }
+
+
+def _load_used_evidence(tx: Transaction, case: Case, inventory: Inventory) -> dict[str, Evidence]:
+    stored = evidence_store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
+    used = [(evidence, content) for evidence, content in stored if evidence.status == USED]
+    explanations = form_comparison.reasons_of(tx.session, tx.ciphers.evidence, [evidence for evidence, _ in used])
+    by_document: dict[str, Evidence] = {}
+    for evidence, content in used:
+        view = evidence_view(evidence, content, tx.catalogue, [], is_shown=True)
+        if content.is_lost:
+            inventory.add_gap("key-lost", evidence.document)
+        by_document[evidence.document] = {
+            "type": evidence.paper,
+            "source": evidence.source,
+            "source_name": view["source_name"],
+            "origin": evidence.origin,
+            "consented_at": view["consented_at"],
+            "answered_at": view["answered_at"],
+            "valid_until": view["valid_until"],
+            "fields": [_field(name, value, view["labels"].get(name, {})) for name, value in content.fields.items()],
+            "explanation": explanations.get(evidence.id),
+        }
+    return by_document
+
+
+def _field(name: str, value: Any, labels: Mapping[str, Any]) -> Field:
+    title = labels.get("title", {"zh-Hans": name})
+    return Field(name=name, title=title, value=value, format=None, labels=labels.get("values", {}), unit=None)

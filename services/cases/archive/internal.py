@@ -1,0 +1,64 @@
+"""What staff have written for staff. It has files and gaps of its own, so the rest of a package is the same with and
+without it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.domain.case_record import SCHEMA_VERSION, InternalEntry, InternalRecord
+from services.cases.archive.history import load_people
+from services.cases.archive.inventory import Inventory
+from services.cases.casework.step_records import store as step_records
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import time_view
+from services.cases.documents.attachments import step_files
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.rules.workflow.case import Case
+
+_TEXTS: Final = text(
+    """
+    SELECT 'note' AS kind, at, author, NULL AS about, text, lpad(CAST(id AS text), 20, '0') AS id
+        FROM case_notes WHERE number = :number
+    UNION ALL SELECT 'opinion-request', asked_at, asked_by, department, question, CAST(id AS text)
+        FROM opinions WHERE number = :number
+    UNION ALL SELECT 'opinion', ended_at, ended_by, department, answer, id || '+'
+        FROM opinions WHERE number = :number AND answer IS NOT NULL
+    UNION ALL SELECT 'confirmation-request', asked_at, asked_by, act, note, CAST(id AS text)
+        FROM second_officer_requests WHERE number = :number
+    ORDER BY at, id
+    """
+)
+
+
+def collect_internal(
+    tx: Transaction, case: Case, inventory: Inventory, attached: Sequence[Attachment]
+) -> InternalRecord:
+    rows = tx.session.execute(_TEXTS, {"number": case.number}).all()
+    records = step_records.load(tx.session, tx.ciphers.steps, case.number)
+    people = load_people(tx, [*(row.author for row in rows), *(record.author for record in records.values())])
+    entries = [
+        InternalEntry(
+            kind=row.kind, at=time_view(row.at), by=people.get(row.author), about=row.about, text=row.text, answers=None
+        )
+        for row in rows
+    ]
+    for (_, step), record in sorted(records.items()):
+        at = time_view(record.saved_at)
+        by = people.get(record.author)
+        entries.append(InternalEntry(kind="step-record", at=at, by=by, about=step, text=None, answers=record.answers))
+        if record.answers is None:
+            inventory.add_gap("key-lost", step)
+    steps = tx.item(case.item, case.item_version).procedure.steps
+    for file in attached:
+        if file.is_of_step and steps[step := step_files.key_of(file)[1]].is_staffs:
+            inventory.add_attachment("internal", file, "step", step)
+    return {
+        "schema_version": SCHEMA_VERSION,
+        "entries": entries,
+        "referral_reasons": (case.referral_reasons or "").split(),
+        "files": inventory.files,
+        "gaps": inventory.gaps,
+    }
