@@ -115,6 +115,7 @@ routes:
   GET /api/v1/cases/{number}/result/file: {names: result}
   POST /api/v1/cases/{number}/result/file: {names: result, may: officers system, sends: {file: scan.txt}}
   DELETE /api/v1/cases/{number}/result/file: {names: result, may: officers system}
+  GET /api/v1/cases/{number}/package: {names: result, may: officers}
   POST /api/v1/cases/{number}/result/revocation: {names: result, may: officers system, sends: {reason: x, note: x}}
   POST /api/v1/cases/{number}/second-officer-requests: {names: result, may: officers, sends: {act: reopen, note: ""}}
   POST /api/v1/cases/{number}/second-officer-requests/{request}/confirmation: {names: result, may: officers}
@@ -249,6 +250,7 @@ routes:
   GET /cases/{number}/result.pdf: {names: result}
   GET /cases/{number}/result/sealed: {names: result}
   GET /cases/{number}/result/file: {names: result}
+  GET /cases/{number}/package: {names: result, may: officers}
   POST /cases/{number}/result/revocation: {names: result, may: officers, sends: {reason: x}}
   GET /cases/{number}/encounters: {names: rated-case, may: citizen clerks officers}
   GET /cases/{number}/rating: {names: rated-case, may: citizen clerks officers}

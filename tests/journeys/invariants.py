@@ -13,11 +13,13 @@ from pypdf import PdfReader
 
 from onehall.contracts import topology
 from tests.journeys.browser import Browser, DeadEnd, Page, translate
-from tests.journeys.catalogue import ABSENCE, ID_CARD
+from tests.journeys.catalogue import ABSENCE, ID_CARD, INSPECTED_PREMISES, OTHER_PREMISES
 from tests.journeys.channels import COUNTER, WEB, Pages
 from tests.journeys.city import TOWNSHIP, City
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
 from tests.journeys.offer_lists import AMOUNT
+from services.cases.rules.workflow.states import ENDED
+from tests.support.checks.case_packages import Package, open_package
 from tests.support.checks.sent_mails import mails
 
 WARNINGS = {"unverified": "未实名核验", "stated": "未.{0,4}核[实验]", "deregistered": "注销"}
@@ -71,6 +73,41 @@ def only_own_verified_documents_are_spared(journey: Journey) -> None:
     page = journey.city.desk.open(f"/cases/{journey.number}")
     origins = ("经窗口核验" in page.text, translate("offer.origin-register") in page.text)
     journey.record("identity.origins", origins == spared, page)
+
+
+@after("follow-up")
+def the_case_file_is_valid_and_true(journey: Journey) -> None:
+    staff = journey.city.staff_api
+    for number in dict.fromkeys(filter(None, (*journey.numbers, *journey.line, journey.renewal))):
+        if staff.read(f"/cases/{number}")["status"] not in ENDED:
+            continue
+        package = open_package(staff.get(f"/cases/{number}/package", internal="true"))
+        import pathlib; pathlib.Path(f"/tmp/cf_out/{journey.combination.id}-{number[-4:]}.pdf").write_bytes(package.files["case.pdf"])  # DEBUG
+        gaps = [kind for kind, _ in package.gaps if kind not in ("seal-awaited", "no-sealed-file")]
+        journey.record("clean.case-file", not gaps and "广安" not in package.text, package.text)
+        if number == journey.number:
+            _check_case_file(journey, package)
+
+
+def _check_case_file(journey: Journey, package: Package) -> None:
+    """The PDF alone says what has happened in this journey, and nothing that has not."""
+    combination = journey.combination
+    is_automatic = combination.is_approved_at_once
+    expected = {
+        journey.applicant.name: True,
+        journey.filer.person.name: True,
+        ABSENCE: bool(journey.city.staff_api.read(f"/cases/{journey.number}/documents").get("absent")),
+        translate("archive.automatic"): is_automatic,
+        translate("archive.visit"): combination.service.needs_visit and journey.is_approved,
+        translate("archive.successor"): combination.change.name == "reorganised" and is_automatic,
+        translate("archive.current-name"): bool(journey.company and journey.company.is_renamed),
+        translate("archive.ended-by"): len(journey.line) > 1 or bool(journey.renewal),
+        f"更正前：{INSPECTED_PREMISES}更正后：{OTHER_PREMISES}": combination.course.name == "recheck",
+        "理由或意见不符合条件。": combination.course.name == "refuse",
+        f"由谁作出审批人员{journey.city.officer.name}": combination.course.name != "withdraw" and not is_automatic,
+    }
+    wrong = [words for words, is_said in expected.items() if ("".join(words.split()) in package.text) != is_said]
+    journey.record("identity.case-file", not wrong, f"{wrong} in {package.text}")
 
 
 @after("file", "change", "decide", is_eventual=True)

@@ -19,7 +19,6 @@ from pathlib import Path
 import httpx2
 import psycopg2
 import pytest
-from tests.support.checks.case_packages import add_archive_client, open_batch
 
 from chassis.db import feature_gates
 from chassis.db.database import Database
@@ -32,6 +31,7 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow.states import ENDED
 from tests.conftest import PORT, STATE
 from tests.support.cases.city import Replica
+from tests.support.checks.case_packages import add_archive_client, open_batch
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh

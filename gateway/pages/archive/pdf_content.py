@@ -24,6 +24,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.archive.history_text import describe_entry
 from gateway.pages.archive.wording import Wording, join_lines
 from gateway.pages.cases.answer_changes import compare_answers
+from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.forms.schema_form import FilledForm
 from onehall.contracts.questions import Form, held_licence
 
@@ -62,7 +63,8 @@ def _describe_case(words: Wording) -> dict[str, Any]:
 def _describe_internal(words: Wording, internal: InternalRecord) -> dict[str, Any]:
     t = words.translate
     entries = [(words.moment(entry["at"]), _describe_internal_entry(words, entry)) for entry in internal["entries"]]
-    referrals = [(t("archive.referral"), t.word("automatic.reason", reason)) for reason in internal["referral_reasons"]]
+    names = {document["code"]: t.pick(document["name"]) for document in words.record["documents"]}
+    referrals = [(t("archive.referral"), line) for line in describe_reasons(internal["referral_reasons"], names, t)]
     sections: dict[str, Sequence[Table]] = {
         "archive.internal-entries": [("", [*referrals, *entries] or [(t("archive.none"), "")])],
         "archive.files": [("", [_describe_file(words, file) for file in internal["files"]])],

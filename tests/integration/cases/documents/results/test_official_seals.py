@@ -26,6 +26,7 @@ from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavaila
 from onehall.local.fakes import certificate_authority, pdf_signing, seal_service
 from services.cases.casework import case_actions
 from services.cases.core.second_officer.domain import UNDO_WINDOW
+from services.cases.core.store import load_form
 from services.cases.documents.results import (
     abandoned_seals,
     official_seal_metrics,
@@ -36,6 +37,7 @@ from services.cases.documents.results import (
 )
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results.domain import ERROR
+from tests.support.cases.archive import Archive
 from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
@@ -677,3 +679,38 @@ def test_a_seal_stays_valid_after_the_service_renews_its_certificate(city, autho
     assert city.sealed(older) == before
     for document in (before, city.sealed(newer)):
         assert "Certificate is Trusted" in checked(document, authority, tmp_path)
+
+
+def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(city):
+    archive = Archive(city.database)
+    archive.files.store = city.store
+    number = city.submit(address="旧街1号")
+    city.act(number, "request_correction", details={"missing": [{"field": "address"}]})
+    filed = city.within(lambda tx: load_form(tx.session, number))
+    corrected = filed | {"address": "新街2号"}
+    city.act(number, "correct", city.citizen, form=corrected)
+    city.act(number, "accept")
+    city.within(case_actions.act_on_case, number, "approve", actor=OFFICER)
+    unsealed = archive.fetch(number)
+    assert ("seal-awaited", f"{number}-1") in unsealed.gaps
+    assert "案卷副本" in unsealed.read(f"results/{number}-1-copy.pdf")
+
+    since = datetime.now(UTC)
+    city.later = SOON
+    city.seal()
+    issued = city.sealed(number)
+    assert number in archive.list_changed(since)
+
+    since = datetime.now(UTC)
+    assert number not in archive.list_changed(since)
+    renewal = city.approve()
+    city.seal()
+    assert number in archive.list_changed(since)
+    package = archive.fetch(number)
+    (file,) = package.record["files"]
+    assert (file["origin"], package.files[file["path"]]) == ("withdrawn-seal", issued)
+    (correction,) = package.record["corrections"]
+    assert (correction["before"], correction["after"]) == (filed, corrected)
+    assert "更正前：旧街1号更正后：新街2号" in package.text
+    (result,) = package.record["results"]
+    assert (result["status"], result["ended_by"], result["downloads"]) == ("superseded", f"{renewal}-1", [])

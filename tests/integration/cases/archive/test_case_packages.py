@@ -1,0 +1,336 @@
+"""The package of a case, from the database and the file store to an independent BagIt tool."""
+
+import asyncio
+import csv
+import hashlib
+import io
+import json
+import os
+import re
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+from pathlib import Path
+from zipfile import ZipFile, is_zipfile
+
+import bagit
+import psutil
+import pytest
+from sqlalchemy import text
+from starlette.requests import Request
+
+from chassis.db import feature_gates
+from gateway.archive import package as packing
+from gateway.archive.download import Download
+from gateway.certificates import pdf
+from gateway.certificates.download import make
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
+from services.cases.archive import ended_cases
+from services.cases.archive.export import export_case
+from services.cases.casework.rating_event_handler import enter_rating
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core import store
+from services.cases.core.handling import notes
+from tests.support.cases import served_case
+from tests.support.cases.archive import Archive, make_archive_system
+from tests.support.cases.joint import Birth
+from tests.support.cases.step_rules import item_with
+from tests.support.cases.workflow import Work
+from tests.support.checks.case_packages import open_batch, open_package
+from tests.support.factories.sample_files import PDF
+
+pytestmark = pytest.mark.slow
+
+SCAN = "documents/001.pdf"
+CLERK = Actor("carol", "hall", channel="hall", roles=("clerk",))
+
+
+class Office(served_case.Office):
+    _export_case = staticmethod(export_case)
+    _list_ended_cases = staticmethod(ended_cases.list_ended_cases)
+
+    def __init__(self, database):
+        super().__init__(database)
+        self.system = make_archive_system(self.department)
+        self.supervisor = replace(self.eve, roles=("officer", "supervisor"))
+        (self.item,) = self.catalogue.all()
+
+    def package(self, **query):
+        return open_package(self.api(self.system, "GET", "package", params=query))
+
+    def end_another(self, applicant=None):
+        applicant = applicant or self.actor
+        self.number = self.do("submit_case", applicant, self.item.code, self.item.description["example"])["number"]
+        self.act("withdraw", applicant)
+        return self.number
+
+    def list(self, **query):
+        batch = self.api(self.system, "GET", "/archive/cases", params=query).raise_for_status().json()
+        return [case["number"] for case in batch["items"]]
+
+    def sql(self, statement, **values):
+        with self.database.transaction() as session:
+            result = session.execute(text(statement), {"number": self.number, **values})
+            return result.scalars().all() if result.returns_rows else None
+
+    def rate(self):
+        self.do(lambda tx: enter_rating(tx, store.lock_case(tx.session, self.number), 1, "web"), self.actor)
+
+    def start_download(self, actor):
+        """The test client reads a whole response at once, and these tests need it piece by piece."""
+        request = Request({"type": "http", "app": self.client.app, "headers": [], "state": {}})
+        return Download(request, actor, with_internal=False).send_case(self.number)
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+@pytest.fixture
+def scan(office):
+    """Where the store has the one file of a withdrawn case."""
+    document = office.item.description["documents"][0]["code"]
+    file = office.send(PDF, f"cases/{office.number}", "..%0A#read(1) $.pdf", document).raise_for_status().json()
+    office.work()
+    office.act("withdraw", office.actor)
+    (path,) = Path(office.files.store._root, file["id"]).iterdir()
+    return path
+
+
+async def drain(response, on_piece):
+    async def send(message):
+        on_piece(message.get("body", b""))
+
+    await response({"type": "http", "asgi": {"spec_version": "2.4"}}, None, send)
+
+
+def test_internal_records_come_only_on_request_and_ratings_never(office):
+    office.go_to("pay")
+    office.upload(office.actor, "pay").raise_for_status()
+    office.work()
+    office.act("withdraw", office.actor)
+    office.do(notes.add_note, office.eve, office.number, "邻居来电举报")
+    office.rate()
+    plain = office.package()
+    whole = office.package(internal=True)
+    assert [file["belongs_to"] for file in plain.record["files"]] == ["pay"]
+    assert plain.internal is None
+    assert {path: whole.files[path] for path in plain.files} == plain.files
+    for secret in ("邻居来电举报", served_case.FAILED["defects"]):
+        assert secret not in plain.text + plain.files["case.json"].decode()
+        assert secret in whole.read("internal/internal.pdf")
+    assert whole.files["internal/001.pdf"] == PDF
+    assert whole.record["history"][-1]["event"] == "case.withdrawn"
+
+
+def test_the_pdf_says_who_decided_and_why(office):
+    office.do("act_on_case", office.eve, office.number, "decline", "不属于本机关职权", None, {}, "*")
+    package = office.package()
+    assert package.record["outcome"] == "not_accepted"
+    assert "由谁作出审批人员Eve理由或意见不属于本机关职权" in package.text
+    assert "保管期限未设定" in package.text
+    assert "Casenumber" in office.package(lang="en").text
+
+
+def test_a_lapsed_case_has_a_package(cases_database, office):
+    work = Work(cases_database, office.actor)
+    number = work.submit()["number"]
+    work.act(number, replace(office.dan, department="civil-affairs"), "request_correction", note="请补正")
+    work.pass_time(office.now + timedelta(days=90))
+    assert Archive(cases_database).fetch(number).record["outcome"] == "lapsed"
+
+
+def test_the_published_retention_counts_for_earlier_cases(office):
+    office.act("withdraw", office.actor)
+    office.catalogue = Catalogue([item_with(department=office.department, retention=30)])
+    assert "保管期限30年" in office.package().text
+
+
+def test_names_are_data_and_a_changed_byte_is_found(office, scan, tmp_path):
+    response = office.api(office.dan, "GET", "package")
+    package = open_package(response)
+    assert package.files[SCAN] == PDF
+    assert "#read(1)$.pdf" in package.text
+    ZipFile(io.BytesIO(response.content)).extractall(tmp_path)
+    (tmp_path / office.number / "data" / SCAN).write_bytes(b"X" + PDF[1:])
+    with pytest.raises(bagit.BagValidationError):
+        bagit.Bag(str(tmp_path / office.number)).validate()
+
+
+@pytest.mark.parametrize(
+    ("content", "kind"),
+    [(None, "file-lost"), (PDF[:20], "file-damaged"), (b"X" + PDF[1:], "file-damaged")],
+    ids=["gone", "short", "changed"],
+)
+def test_a_lost_or_damaged_file_is_a_named_gap(office, scan, content, kind):
+    scan.unlink()
+    if content:
+        scan.write_bytes(content)
+    package = office.package()
+    assert (kind, SCAN) in package.gaps
+    assert SCAN not in package.files
+    assert "未收入本卷" in package.text
+
+
+def test_a_store_that_is_down_gives_no_package(office, scan, monkeypatch):
+    def refuse(*_):
+        raise ConnectionError
+
+    async def download():
+        response = await office.start_download(office.system)
+        monkeypatch.setattr(office.files.store, "open", refuse)
+        await drain(response, received.write)
+
+    received = io.BytesIO()
+    with pytest.raises(ServiceUnavailable):
+        asyncio.run(download())
+    assert received.tell()
+    assert not is_zipfile(received)
+    assert b"manifest-sha256.txt" not in received.getvalue()
+    assert [office.api(office.system, "GET", "package").status_code for _ in range(3)] == [503] * 3
+
+
+def test_one_caller_leaves_room_for_others(office, scan):
+    async def download():
+        running = [await office.start_download(office.system) for _ in range(2)]
+        with pytest.raises(TooManyAttempts):
+            await office.start_download(office.system)
+        for response in (*running, await office.start_download(office.dan)):
+            await drain(response, len)
+
+    asyncio.run(download())
+    assert office.package().files[SCAN] == PDF
+
+
+def test_others_print_while_a_case_file_is_rendered(office, scan, monkeypatch):
+    compiler = pdf._compiler
+    printed = []
+
+    def print_meanwhile(template):
+        if template == str(packing._TEMPLATE):
+            printed.append(asyncio.run(asyncio.wait_for(make({}, pdf._ONE), 30)))
+        return compiler(template)
+
+    monkeypatch.setattr(pdf, "_compiler", print_meanwhile)
+    office.package()
+    assert printed[0].startswith(b"%PDF")
+
+
+@pytest.mark.long
+def test_500_mb_are_streamed(office, scan):
+    size = 500_000_000
+    os.truncate(scan, size)
+    with scan.open("rb") as file:
+        digest = hashlib.file_digest(file, "sha256").digest()
+    office.sql(
+        "UPDATE attachments SET length = :size, received = :size, parts = :parts, sha256 = :digest"
+        " WHERE number = :number",
+        size=size,
+        parts=json.dumps([[scan.name, size]]),
+        digest=digest,
+    )
+    process = psutil.Process()
+    samples = []
+
+    async def download():
+        response = await office.start_download(office.system)
+        await drain(response, lambda piece: samples.append((len(piece), process.memory_info().rss)))
+
+    before = process.memory_info().rss
+    asyncio.run(download())
+    scan.unlink()
+    assert sum(length for length, _ in samples) > size
+    print("MEMORY", max(memory for _, memory in samples) - before)
+    assert max(memory for _, memory in samples) - before < 100_000_000
+
+
+def test_only_the_competent_department_gets_it_and_each_download_is_logged(office, monkeypatch):
+    assert office.api(office.system, "GET", "package").status_code == 409
+    assert "/package" not in office.page(office.dan).text
+    office.act("withdraw", office.actor)
+    strangers = (
+        office.actor,
+        CLERK,
+        replace(office.dan, department="other"),
+        replace(office.dan, region="110101"),
+        replace(office.dan, represents=(office.sub,)),
+        replace(office.system, department="other"),
+        replace(office.system, region="110101"),
+        replace(office.system, scopes=("cases", "cases:work")),
+    )
+    for actor in strangers:
+        with pytest.raises((NotFound, NotPermitted)):
+            office.do("export_case", actor, office.number)
+    for actor in (office.actor, CLERK, office.dan, strangers[-1]):
+        with pytest.raises(NotPermitted):
+            office.do("list_ended_cases", actor)
+    for actor in strangers[-3:-1]:
+        assert office.do("list_ended_cases", actor)["items"] == []
+    assert office.api(office.system, "GET", "history").status_code == 403
+    assert "/package" in office.page(office.dan).text
+    open_package(office.page(office.dan, "/package"))
+    for _ in range(2):
+        office.do("export_case", office.system, office.number)
+    bodies = office.sql("SELECT body FROM outbox WHERE strpos(body, :number) > 0 AND strpos(body, 'case-file') > 0")
+    logged = sorted((event["data"]["account"], event["data"]["role"]) for event in map(json.loads, bodies))
+    assert logged == [(office.sub, "officer"), (office.sub, "program"), (office.sub, "program")]
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    assert "完成升级" in office.page(office.dan, "/package").text
+
+
+def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
+    birth = Birth(cases_database, replace(office.actor, acr=3))
+    birth.file()
+    codes = {document["code"] for document in birth.catalogue.get("birth").description["documents"]}
+    for code in codes:
+        birth.add({"number": birth.number}, code)
+    item, part = next(iter(birth.parts().items()))
+    birth.decide(item, "refuse")
+    record = Archive(cases_database).do("export_case", make_archive_system(part["department"]), part["number"])[
+        "record"
+    ]
+    asked = birth.catalogue.get(item).description
+    packed = {file["belongs_to"] for file in record["files"]}
+    assert set() < packed < codes
+    assert packed == codes & {document["code"] for document in asked["documents"]}
+    assert record["answers"].keys() <= asked["form"]["properties"].keys()
+    assert record["joint_number"] == birth.number
+
+
+def test_a_supervisor_downloads_a_period_in_batches_without_their_own_case(office, monkeypatch):
+    monkeypatch.setattr(ended_cases, "MAX_CASES", 2)
+    numbers = [office.end_another(), office.end_another(Actor(office.eve.subject, "web")), office.end_another()]
+    office.now += timedelta(days=1)
+    office.end_another()
+    office.page(office.supervisor)
+    url = "/department/archive?ended_from=2026-03-02&ended_until=2026-03-02"
+    for number, rows_expected in ((numbers[0], 3), (numbers[2], 2)):
+        page = office.client.get(url).text
+        query = dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
+        response = office.client.get("/department/archive/batch", params=query)
+        assert open_batch(response).keys() == {number}
+        archive = ZipFile(io.BytesIO(response.content))
+        rows = list(csv.reader(archive.read("transfer-list.csv").decode("utf-8-sig").splitlines()))
+        assert len(rows) == rows_expected
+        assert hashlib.sha256(archive.read(f"{number}/manifest-sha256.txt")).hexdigest() in rows[1]
+        assert numbers[1] not in page + str(rows)
+        url = unescape("".join(re.findall(r'href="([^"]*)"[^>]*>\s*下一批', page)))
+    assert not url
+    assert office.client.get("/department/archive/batch", params=query | {"cursor": ""}).status_code == 422
+    for wrong in ("ended_from=2026-02-30", "ended_until=9999-12-31", "ended_from=2026-03-02&ended_until=2026-03-01"):
+        assert office.client.get(f"/department/archive?{wrong}").status_code == 422
+    monkeypatch.setattr(ended_cases, "MAX_BYTES", 1)
+    assert office.list() == numbers[:1]
+
+
+def test_an_ending_or_a_note_is_a_change_but_a_rating_is_not(office):
+    assert office.list() == []
+    office.act("withdraw", office.actor)
+    assert office.list(changed_since=office.now.isoformat()) == [office.number]
+    office.now += timedelta(days=1)
+    office.rate()
+    assert office.list(changed_since=office.now.isoformat()) == office.list(ended_from="2026-03-03") == []
+    office.do(notes.add_note, office.eve, office.number, "法院来函")
+    assert office.list(changed_since=office.now.isoformat()) == [office.number]
