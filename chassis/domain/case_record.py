@@ -182,6 +182,13 @@ class Licence(TypedDict):
     held: str | None
 
 
+class Offer(TypedDict):
+    """The applicant's row in the department's list of those who are entitled."""
+
+    title: str
+    line: int
+
+
 class Service(TypedDict):
     code: str
     official_code: str | None
@@ -195,7 +202,8 @@ class Office(TypedDict):
 
 
 class CaseRecord(TypedDict):
-    """An ended case. `department` had it at its end, and `successor` has taken over that work since. `retention` is in
+    """An ended case. It was filed with `department` or transferred to it. `successor` has taken over that work, during
+    the case or after it. `authority` has issued the last result, or else is that of `department`. `retention` is in
     years, or null if the service states none. Times are in UTC."""
 
     schema_version: int
@@ -218,6 +226,7 @@ class CaseRecord(TypedDict):
     outcome: str
     decision: Entry
     licence: Licence | None
+    offer: Offer | None
     parties: list[Party]
     answers: dict[str, Any]
     comparisons: dict[str, str]

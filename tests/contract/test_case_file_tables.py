@@ -21,6 +21,7 @@ PACKED = {
     "evidence": "documents",
     "evidence_checks": "documents",
     "joint_part_history": "corrections",
+    "offers": "offer",
     "opinions": "entries",
     "result_downloads": "results",
     "result_seals": "files",

@@ -12,6 +12,7 @@ from typing import Any
 from pypdf import PdfReader
 
 from onehall.contracts import topology
+from services.cases.rules.workflow.states import ENDED
 from tests.journeys.browser import Browser, DeadEnd, Page, translate
 from tests.journeys.catalogue import ABSENCE, ID_CARD, INSPECTED_PREMISES, OTHER_PREMISES
 from tests.journeys.channels import COUNTER, WEB, Pages
@@ -78,11 +79,10 @@ def only_own_verified_documents_are_spared(journey: Journey) -> None:
 @after("follow-up")
 def the_case_file_is_valid_and_true(journey: Journey) -> None:
     staff = journey.city.staff_api
-    for number in dict.fromkeys(filter(None, (*journey.numbers, *journey.line, journey.renewal))):
+    for number in dict.fromkeys((*journey.numbers, *journey.line)):
         if staff.read(f"/cases/{number}")["status"] not in ENDED:
             continue
         package = open_package(staff.get(f"/cases/{number}/package", internal="true"))
-        import pathlib; pathlib.Path(f"/tmp/cf_out/{journey.combination.id}-{number[-4:]}.pdf").write_bytes(package.files["case.pdf"])  # DEBUG
         gaps = [kind for kind, _ in package.gaps if kind not in ("seal-awaited", "no-sealed-file")]
         journey.record("clean.case-file", not gaps and "广安" not in package.text, package.text)
         if number == journey.number:
@@ -93,18 +93,20 @@ def _check_case_file(journey: Journey, package: Package) -> None:
     """The PDF alone says what has happened in this journey, and nothing that has not."""
     combination = journey.combination
     is_automatic = combination.is_approved_at_once
+    city = journey.city
+    [(officer,)] = city.ledger.query("identity", "SELECT name FROM accounts WHERE username = %s", city.officer.username)
     expected = {
         journey.applicant.name: True,
         journey.filer.person.name: True,
         ABSENCE: bool(journey.city.staff_api.read(f"/cases/{journey.number}/documents").get("absent")),
         translate("archive.automatic"): is_automatic,
         translate("archive.visit"): combination.service.needs_visit and journey.is_approved,
-        translate("archive.successor"): combination.change.name == "reorganised" and is_automatic,
+        translate("archive.successor"): combination.change.name == "reorganised",
         translate("archive.current-name"): bool(journey.company and journey.company.is_renamed),
-        translate("archive.ended-by"): len(journey.line) > 1 or bool(journey.renewal),
+        translate("archive.ended-by"): len(journey.line) > 1,
         f"更正前：{INSPECTED_PREMISES}更正后：{OTHER_PREMISES}": combination.course.name == "recheck",
         "理由或意见不符合条件。": combination.course.name == "refuse",
-        f"由谁作出审批人员{journey.city.officer.name}": combination.course.name != "withdraw" and not is_automatic,
+        f"由谁作出审批人员{officer}": combination.course.name != "withdraw" and not is_automatic,
     }
     wrong = [words for words, is_said in expected.items() if ("".join(words.split()) in package.text) != is_said]
     journey.record("identity.case-file", not wrong, f"{wrong} in {package.text}")

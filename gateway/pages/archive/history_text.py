@@ -96,8 +96,6 @@ def _describe_details(words: Wording, entry: Entry) -> Iterator[str]:
         yield in_one_line(details["appointment"], t)
     if details.get("checks"):
         yield checks_in_words(details["checks"], t)
-    if details.get("partner"):
-        yield words.pair(t("actor.partner"), t.pick(details["partner"]))
     if details.get("way"):
         yield t.word("delivered-by", details["way"])
     if details.get("tracking"):

@@ -106,6 +106,7 @@ def _summarise(words: Wording) -> Iterator[Row]:
         yield t("archive.applied-for"), join_lines(effect, held)
     yield t("archive.authority"), words.office(record["authority"])
     if record["successor"]:
+        yield t("archive.predecessor"), words.office(record["department"])
         yield t("archive.successor"), words.office(record["successor"])
     yield t("archive.submitted-at"), f"{words.moment(record['submitted_at'])} · {t.word('channel', record['channel'])}"
     yield t("archive.ended-at"), words.moment(record["ended_at"])
@@ -150,6 +151,8 @@ def _describe_decision(words: Wording) -> Iterator[Row]:
         yield t("archive.reason"), t("event.case.lapsed")
     else:
         yield t("archive.reason"), decision["note"] or t("archive.no-reason")
+    if offer := record["offer"]:
+        yield t("archive.offer"), t("archive.offer-row", title=offer["title"], line=offer["line"])
     if basis := t.pick(words.service.get("legal_basis")):
         yield t("archive.legal-basis"), basis
     if record["declaration_check"]:
@@ -259,11 +262,21 @@ def _describe_status(words: Wording, result: Result) -> str:
 def _describe_origin(words: Wording, file: File) -> str:
     t = words.translate
     parts = [t(f"archive.origin-{file['origin']}")]
+    if file["origin"] in ("uploaded", "reused") and _is_after_request(words, file):
+        parts.append(t("archive.after-request"))
     if file["is_removed"]:
         parts.append(t("archive.removed"))
     if not file["is_included"]:
         parts.append(t("archive.not-included"))
     return " · ".join(parts)
+
+
+def _is_after_request(words: Wording, file: File) -> bool:
+    return any(
+        datetime.fromisoformat(entry["at"]) < datetime.fromisoformat(file["at"])
+        for entry in words.record["history"]
+        if entry["event"] in ("case.correction-requested", "case.provisionally-accepted")
+    )
 
 
 def _describe_file(words: Wording, file: File) -> Row:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Final
 
-from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Office
+from sqlalchemy import text
+
+from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Offer, Office
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
@@ -18,6 +20,7 @@ from services.cases.archive.parties import list_parties
 from services.cases.archive.results import collect_results
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
+from services.cases.catalogue.store import load_versions
 from services.cases.city.cross_region import issuing_authority
 from services.cases.core import access_log, store
 from services.cases.core.form_versions import queries as form_versions
@@ -30,6 +33,8 @@ from services.cases.documents.declarations import store as declarations
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
+
+_OFFER: Final = text("SELECT title, line FROM offers JOIN offer_lists ON offer_lists.id = list WHERE number = :number")
 
 
 def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Export:
@@ -49,16 +54,17 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
     inventory = Inventory()
     record = _collect_record(tx, found, inventory, attached)
     record["results"], printed = collect_results(tx, case, inventory, attached)
-    if record["results"]:
-        # the directory may have another name by now
-        record["authority"]["name"] = record["results"][-1]["issuer"] or record["authority"]["name"]
+    if printed:
+        # a successor may have decided, and the directory may have another name by now
+        issuer = list(printed.values())[-1]["issuer"]
+        record["authority"] = {"code": issuer["official_code"] or issuer["authority"], "name": issuer["name"] or {}}
     _add_known_gaps(found, record, inventory)
     of_staff = Inventory()
     internal = collect_internal(tx, case, of_staff, attached) if with_internal else None
     return {
         "record": record,
         "internal": internal,
-        "service": tx.item(case.item, case.item_version).description,
+        "service": _load_service(tx, case),
         "stored": inventory.stored | of_staff.stored,
         "printed": printed,
     }
@@ -75,6 +81,7 @@ def _collect_record(
     corrections = form_versions.list_for_case(tx, case, rows)
     forms = [found.form, *(change["before"] for change in corrections if change["before"])]
     check = declarations.load_check(tx.session, case.number)
+    offer = tx.session.execute(_OFFER, {"number": case.number}).one_or_none()
     keeper = case.handed_over(tx.places.successors).department
     return {
         "schema_version": SCHEMA_VERSION,
@@ -102,6 +109,7 @@ def _collect_record(
         "outcome": case.decision or case.status,
         "decision": next(entry for entry in reversed(history) if entry["event"] in DECISIONS),
         "licence": _describe_licence(item, found.form),
+        "offer": Offer(title=offer.title, line=offer.line) if offer else None,
         "parties": list_parties(found, item, filer),
         "answers": found.form,
         "comparisons": dict(filer["comparisons"]),
@@ -113,6 +121,13 @@ def _collect_record(
         "files": inventory.files,
         "gaps": inventory.gaps,
     }
+
+
+def _load_service(tx: Transaction, case: Case) -> dict[str, Any]:
+    """After a reorganisation, the loaded catalogue names the successor."""
+    if tx.catalogue.handovers.successors:
+        return load_versions(tx.session, [(case.item, case.item_version)])[0]
+    return tx.item(case.item, case.item_version).description
 
 
 def _describe_authority(tx: Transaction, case: Case, item: ServiceItem) -> Office:

@@ -42,6 +42,8 @@ def list_history(tx: Transaction, case: Case, item: ServiceItem, rows: Sequence[
         people[case.applicant]["name"] = filer["person"]["name"]
     if filer["agent"] and rows[0].actor == "agent":
         people[rows[0].actor_subject]["name"] = filer["agent"]["name"]
+    if rows[0].actor == states.PARTNER and (partner := (rows[0].details or {}).get("partner")):
+        people[rows[0].actor_subject]["name"] = partner.get("zh-Hans")
     undone = correction_history.undone_in(rows)
     visits = [step.code for step in item.procedure.steps.values() if step.in_person]
     return [

@@ -311,6 +311,7 @@ PAGES = {
     "worklist": ("officer", "/work"),
     "figures": ("officer", "/work/statistics"),
     "what to mend": ("supervisor", "/work/mend"),
+    "archive": ("supervisor", "/department/archive?ended_from=2020-01-01"),
     "officer's case": ("officer", "/cases/{open}"),
     "department": ("officer", "/department/"),
     "subscription": ("officer", "/department/subscriptions/{subscription}"),

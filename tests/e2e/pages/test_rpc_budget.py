@@ -34,7 +34,7 @@ EVENT_STREAM = "/news"
 """The end of the path from which an open page gets its events. It is not counted, because the response never ends."""
 NO_PAGES = ("/oauth/", "/.well-known/", "/callback", "/hall/callback", "/healthz", "/readyz", "/metrics", "/statusz")
 FILES = (
-    *("/account/data.json", "/cases/export.csv", "/cases/export.xlsx"),
+    *("/account/data.json", "/cases/export.csv", "/cases/export.xlsx", "/department/archive/batch"),
     *("/department/ratings.xlsx", "/work/rectifications.xlsx", "/work/messages.xlsx", "/work/said.xlsx"),
 )
 """Paths of files that may need more RPCs. They contain all data of a person from every service, or a whole list, which

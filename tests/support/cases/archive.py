@@ -23,6 +23,7 @@ class Archive(Hall):
         headers = bearer(**claims_of(make_archive_system(department)))
         return open_package(self.client.get(f"/api/v1/cases/{number}/package", headers=headers))
 
-    def list_changed(self, since, department: str = "civil-affairs") -> list[str]:
-        batch = self.do("list_ended_cases", make_archive_system(department), None, None, since.isoformat())
-        return [case["number"] for case in batch["items"]]
+    def list_changed(self, since, cursor: str | None = None) -> list[str]:
+        batch = self.do("list_ended_cases", make_archive_system("civil-affairs"), None, None, since.isoformat(), cursor)
+        numbers = [case["number"] for case in batch["items"]]
+        return numbers + (self.list_changed(since, batch["next"]) if batch["next"] else [])

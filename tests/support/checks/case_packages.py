@@ -41,9 +41,9 @@ class Package:
         self.gaps = [(gap["kind"], gap["about"]) for gap in self.record["gaps"]]
 
     def read(self, path: str) -> str:
-        """Return the text of a PDF without white space."""
+        """Return the text of a PDF without white space and footers."""
         with pypdfium2.PdfDocument(self.files[path]) as document:
-            text = "".join(page.get_textpage().get_text_bounded() for page in document)
+            text = "".join(page.get_textpage().get_text_bounded(bottom=48) for page in document)
         return "".join(unicodedata.normalize("NFC", text).split())
 
     @cached_property

@@ -1,5 +1,5 @@
 """The sealed files of results that were revoked, replaced or changed. They stay in the file store under the id of their
-seal, because they prove what the office had issued. Nothing serves them."""
+seal, because they prove what the office had issued. Only case files contain them."""
 
 from __future__ import annotations
 

@@ -10,7 +10,6 @@ import re
 from dataclasses import replace
 from datetime import timedelta
 from html import unescape
-from pathlib import Path
 from zipfile import ZipFile, is_zipfile
 
 import bagit
@@ -24,6 +23,7 @@ from gateway.archive import package as packing
 from gateway.archive.download import Download
 from gateway.certificates import pdf
 from gateway.certificates.download import make
+from gateway.files.store import FileStore
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.cases.archive import ended_cases
@@ -38,6 +38,7 @@ from tests.support.cases.joint import Birth
 from tests.support.cases.step_rules import item_with
 from tests.support.cases.workflow import Work
 from tests.support.checks.case_packages import open_batch, open_package
+from tests.support.checks.sql_counter import counting
 from tests.support.factories.sample_files import PDF
 
 pytestmark = pytest.mark.slow
@@ -51,7 +52,7 @@ class Office(served_case.Office):
     _list_ended_cases = staticmethod(ended_cases.list_ended_cases)
 
     def __init__(self, database):
-        super().__init__(database)
+        super().__init__(database, documents={"photo": {"name": "犬只照片", "required": False}})
         self.system = make_archive_system(self.department)
         self.supervisor = replace(self.eve, roles=("officer", "supervisor"))
         (self.item,) = self.catalogue.all()
@@ -89,14 +90,15 @@ def office(cases_database):
 
 
 @pytest.fixture
-def scan(office):
+def scan(office, tmp_path):
     """Where the store has the one file of a withdrawn case."""
-    document = office.item.description["documents"][0]["code"]
-    file = office.send(PDF, f"cases/{office.number}", "..%0A#read(1) $.pdf", document).raise_for_status().json()
+    file = office.send(PDF, f"cases/{office.number}", "..%0A#read(1) $.pdf", "photo").raise_for_status().json()
     office.work()
     office.act("withdraw", office.actor)
-    (path,) = Path(office.files.store._root, file["id"]).iterdir()
-    return path
+    (((part, _),),) = office.sql("SELECT parts FROM attachments WHERE number = :number")
+    office.files.store = FileStore(tmp_path.as_uri())
+    office.files.store.write(file["id"], part, PDF)
+    return tmp_path / file["id"] / part
 
 
 async def drain(response, on_piece):
@@ -110,23 +112,23 @@ def test_internal_records_come_only_on_request_and_ratings_never(office):
     office.go_to("pay")
     office.upload(office.actor, "pay").raise_for_status()
     office.work()
-    office.act("withdraw", office.actor)
+    office.act("refuse", office.eve)
     office.do(notes.add_note, office.eve, office.number, "邻居来电举报")
     office.rate()
     plain = office.package()
     whole = office.package(internal=True)
-    assert [file["belongs_to"] for file in plain.record["files"]] == ["pay"]
+    assert [file["belongs_to"] for file in plain.record["files"]] == ["pay", f"{office.number}-1"]
     assert plain.internal is None
     assert {path: whole.files[path] for path in plain.files} == plain.files
     for secret in ("邻居来电举报", served_case.FAILED["defects"]):
         assert secret not in plain.text + plain.files["case.json"].decode()
         assert secret in whole.read("internal/internal.pdf")
     assert whole.files["internal/001.pdf"] == PDF
-    assert whole.record["history"][-1]["event"] == "case.withdrawn"
+    assert whole.record["history"][-1]["event"] == "case.closed"
 
 
 def test_the_pdf_says_who_decided_and_why(office):
-    office.do("act_on_case", office.eve, office.number, "decline", "不属于本机关职权", None, {}, "*")
+    office.do("act_on_case", office.eve, office.number, "not_accept", "不属于本机关职权", None, {}, "*")
     package = office.package()
     assert package.record["outcome"] == "not_accepted"
     assert "由谁作出审批人员Eve理由或意见不属于本机关职权" in package.text
@@ -136,7 +138,7 @@ def test_the_pdf_says_who_decided_and_why(office):
 
 def test_a_lapsed_case_has_a_package(cases_database, office):
     work = Work(cases_database, office.actor)
-    number = work.submit()["number"]
+    number = work.submit()
     work.act(number, replace(office.dan, department="civil-affairs"), "request_correction", note="请补正")
     work.pass_time(office.now + timedelta(days=90))
     assert Archive(cases_database).fetch(number).record["outcome"] == "lapsed"
@@ -283,9 +285,14 @@ def test_only_the_competent_department_gets_it_and_each_download_is_logged(offic
 def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
     birth = Birth(cases_database, replace(office.actor, acr=3))
     birth.file()
-    codes = {document["code"] for document in birth.catalogue.get("birth").description["documents"]}
+    codes = {
+        document.code
+        for item in birth.parts()
+        for document in birth.catalogue.get(item).documents
+        if document.source == "applicant"
+    }
     for code in codes:
-        birth.add({"number": birth.number}, code)
+        birth.add({"joint": birth.number}, code)
     item, part = next(iter(birth.parts().items()))
     birth.decide(item, "refuse")
     record = Archive(cases_database).do("export_case", make_archive_system(part["department"]), part["number"])[
@@ -321,16 +328,19 @@ def test_a_supervisor_downloads_a_period_in_batches_without_their_own_case(offic
     assert office.client.get("/department/archive/batch", params=query | {"cursor": ""}).status_code == 422
     for wrong in ("ended_from=2026-02-30", "ended_until=9999-12-31", "ended_from=2026-03-02&ended_until=2026-03-01"):
         assert office.client.get(f"/department/archive?{wrong}").status_code == 422
+    with counting(office.database) as statements:
+        assert office.list() == numbers[:2]
+    assert len([statement for statement in statements if "finished_releases" not in statement]) == 1
     monkeypatch.setattr(ended_cases, "MAX_BYTES", 1)
     assert office.list() == numbers[:1]
 
 
 def test_an_ending_or_a_note_is_a_change_but_a_rating_is_not(office):
     assert office.list() == []
-    office.act("withdraw", office.actor)
+    office.go_to("pay").act("refuse", office.eve)
     assert office.list(changed_since=office.now.isoformat()) == [office.number]
     office.now += timedelta(days=1)
     office.rate()
-    assert office.list(changed_since=office.now.isoformat()) == office.list(ended_from="2026-03-03") == []
+    assert office.list(changed_since=office.now.isoformat()) == office.list(ended_from=str(office.now.date())) == []
     office.do(notes.add_note, office.eve, office.number, "法院来函")
     assert office.list(changed_since=office.now.isoformat()) == [office.number]

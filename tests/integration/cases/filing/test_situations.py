@@ -8,6 +8,7 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
+from services.cases.archive.export import export_case
 from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store
@@ -102,3 +103,7 @@ def test_correction_brings_what_it_newly_needs_and_sets_aside_the_file_of_a_remo
     upload(do, {"number": number}, "old-licence", "fire-plan", "holder-id--never")
     do(case_actions.act_on_case, number, "correct", form=form)
     assert do(lambda tx: list_handed_in(tx.session, number)) == {IDS[0], "old-licence", f"_removed.3.{IDS[1]}"}
+    do(case_actions.act_on_case, number, "withdraw")
+    record = do(export_case, number, by=OFFICER)["record"]
+    assert [file["belongs_to"] for file in record["files"] if file["is_removed"]] == [IDS[1]]
+    assert IDS[1] in [document["code"] for document in record["documents"]]

@@ -684,10 +684,10 @@ def test_a_seal_stays_valid_after_the_service_renews_its_certificate(city, autho
 def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(city):
     archive = Archive(city.database)
     archive.files.store = city.store
-    number = city.submit(address="旧街1号")
-    city.act(number, "request_correction", details={"missing": [{"field": "address"}]})
+    number = city.submit(current_address="旧街1号")
+    city.act(number, "request_correction", details={"missing": [{"field": "current_address"}]})
     filed = city.within(lambda tx: load_form(tx.session, number))
-    corrected = filed | {"address": "新街2号"}
+    corrected = filed | {"current_address": "新街2号"}
     city.act(number, "correct", city.citizen, form=corrected)
     city.act(number, "accept")
     city.within(case_actions.act_on_case, number, "approve", actor=OFFICER)
