@@ -19,7 +19,6 @@ from tests.journeys.channels import COUNTER, WEB, Pages
 from tests.journeys.city import TOWNSHIP, City
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey
 from tests.journeys.offer_lists import AMOUNT
-from services.cases.rules.workflow.states import ENDED
 from tests.support.checks.case_packages import Package, open_package
 from tests.support.checks.sent_mails import mails
 
@@ -100,6 +99,7 @@ def _check_case_file(journey: Journey, package: Package) -> None:
         journey.filer.person.name: True,
         ABSENCE: bool(journey.city.staff_api.read(f"/cases/{journey.number}/documents").get("absent")),
         translate("archive.automatic"): is_automatic,
+        translate("archive.offer"): combination.service.name == "listed",
         translate("archive.visit"): combination.service.needs_visit and journey.is_approved,
         translate("archive.successor"): combination.change.name == "reorganised",
         translate("archive.current-name"): bool(journey.company and journey.company.is_renamed),
