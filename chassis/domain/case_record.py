@@ -183,7 +183,7 @@ class Licence(TypedDict):
 
 
 class Offer(TypedDict):
-    """The applicant's row in the department's list of those who are entitled."""
+    """The row that the case holds in a list of those who are entitled. After a refusal, a later case may take it."""
 
     title: str
     line: int

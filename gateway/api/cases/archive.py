@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import datetime
 from typing import Annotated, Any, Final
 
 from fastapi import Depends, Query, Request, Security
-from pydantic import AwareDatetime, BaseModel, Field
+from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
 from chassis.domain.case_record import EndedCases, Retention
@@ -48,14 +48,15 @@ class EndedCaseList(BaseModel):
 async def _find_batch(
     services: Services,
     actor: Archivist,
-    ended_from: Annotated[date | None, Query(description="ended on this day or later")] = None,
-    ended_until: Annotated[date | None, Query(description="ended on this day or earlier")] = None,
-    changed_since: Annotated[AwareDatetime | None, Query(description="ended or changed since this time")] = None,
+    ended_from: Annotated[Text | None, Query(max_length=40, description="the first day, such as 2026-03-01")] = None,
+    ended_until: Annotated[Text | None, Query(max_length=40, description="the last day on which they ended")] = None,
+    changed_since: Annotated[
+        Text | None, Query(max_length=40, description="ended or changed since this time, such as 2026-03-01T00:00:00Z")
+    ] = None,
     cursor: Cursor = None,
     last: Annotated[Text | None, Query(max_length=200, description="`last` of the list, to get its range")] = None,
 ) -> EndedCases:
-    start, end, since = (value.isoformat() if value else None for value in (ended_from, ended_until, changed_since))
-    return await services.by(actor).call(cases.list_ended_cases, start, end, since, cursor, last)
+    return await services.by(actor).call(cases.list_ended_cases, ended_from, ended_until, changed_since, cursor, last)
 
 
 Batch = Annotated[EndedCases, Depends(_find_batch)]

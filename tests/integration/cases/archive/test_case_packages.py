@@ -344,3 +344,5 @@ def test_an_ending_or_a_note_is_a_change_but_a_rating_is_not(office):
     assert office.list(changed_since=office.now.isoformat()) == office.list(ended_from=str(office.now.date())) == []
     office.do(notes.add_note, office.eve, office.number, "法院来函")
     assert office.list(changed_since=office.now.isoformat()) == [office.number]
+    for wrong in ("yesterday", "2026-03-02T09:00:00", "0001-01-01T00:00:00+08:00"):
+        assert office.api(office.system, "GET", "/archive/cases", params={"changed_since": wrong}).status_code == 422

@@ -78,6 +78,15 @@ def test_questions_and_answers_are_pasted_and_reworded_but_not_overwritten() -> 
     assert "<b>可以" not in page.html
 
 
+def test_a_retention_period_is_set_and_removed() -> None:
+    drafts = Drafts()
+    page = drafts.open("service").send({"about.retention": "30"})
+    assert drafts.source["retention"] == 30
+    assert not drafts.errors
+    page.send({"about.retention": ""})
+    assert "retention" not in drafts.source
+
+
 def test_what_has_no_field_is_shown_and_stays() -> None:
     drafts = Drafts(offered={"from_age": 60}, keywords={"zh-Hans": ["开店"], "zh-Hant": ["開店"], "en": ["shop"]})
     page = drafts.open("service").send({"about.keywords": "饭馆\n小吃", "who.assurance": "2", "where.channels": []})
