@@ -149,7 +149,7 @@ class Packer:
 
 
 async def _render(data: dict[str, Any], *template: Path) -> bytes:
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data, *template)
+    return await asyncio.get_running_loop().run_in_executor(_printer, lambda: pdf.render(data, *template))
 
 
 async def _in_threads(pieces: Iterator[bytes]) -> AsyncIterator[bytes]:

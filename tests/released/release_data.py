@@ -167,7 +167,7 @@ def require_case_files(platform: Platform) -> None:
     connection.close()
     packages = {}
     for department in set(ended.values()):
-        url = f"{platform.base_url}/api/v1/archive/batch?internal=true"
+        url = f"{platform.environment['ONEHALL_BASE_URL']}/api/v1/archive/batch?internal=true"
         packages |= open_batch(httpx2.get(url, headers=add_archive_client(platform, department), timeout=120))
     assert ended
     assert packages.keys() == ended.keys()

@@ -68,4 +68,4 @@ def add_archive_client(platform, department: str) -> dict[str, str]:
     name = f"archive-{department}"
     options = ("--department", department, "--name", "档案系统", "--secret", SECRET, "--grant", "client_credentials")
     run_command(platform.environment, "client", "add", name, *options, "--scope", "cases:archive")
-    return {"Authorization": f"Bearer {token_of(platform.base_url, name)}"}
+    return {"Authorization": f"Bearer {token_of(platform.environment['ONEHALL_BASE_URL'], name)}"}
