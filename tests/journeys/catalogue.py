@@ -253,6 +253,11 @@ class Listed(Automatic):
         if edition == 1:
             city.run("catalogue", "open", code)
 
+    def why_not(self, combination: Combination) -> str | None:
+        if combination.course.name == "correct":
+            return "the list replaces all documents, so staff can ask for none again"
+        return super().why_not(combination)
+
 
 class Template(Service):
     """A copy of the shipped template with which a company's registration is changed."""
