@@ -141,8 +141,8 @@ def test_an_operator_sees_the_booking_before_deleting_its_line_and_it_is_then_ca
         time = f"{day_of(clock.now()) + timedelta(days=2)}T09:07:00+08:00"
         booking = home.post(url, data={"hall": "civic-centre", "starts_at": time}).raise_for_status().url.path
         assert "will be cancelled: 1 (09:07)" in save(action="delete", edited="Z")
-        assert "Z 占道" in save(action="delete", edited="Z", sure="no")
-        assert "Z 占道" not in save(action="delete", edited="Z", sure="yes")
+        assert 'name="edited" value="Z"' in save(action="delete", edited="Z", sure="no")
+        assert 'name="edited" value="Z"' not in save(action="delete", edited="Z", sure="yes")
         wait_until("the booking is cancelled", lambda: "no longer offer the service" in home.get(booking).text)
 
 
