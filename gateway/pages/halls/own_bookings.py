@@ -10,7 +10,6 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway import city
-from gateway.pages.cases.company_todos import list_other_memberships
 from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page
@@ -40,7 +39,7 @@ def list_relatives(page: Page) -> list[Principal]:
 
 async def load(page: Page) -> list[OwnBooking]:
     principals = list_relatives(page)
-    for member in list_other_memberships(page):
+    for member in _list_memberships(page):
         principals.append(Principal(account=member["company"], items=member["items"], case=None))
     if principals:
         # Version skew with 0.5: its `cases` does not know the parameter.
@@ -71,7 +70,7 @@ def describe_today(page: Page, bookings: Iterable[OwnBooking]) -> list[ListedBoo
 def describe(page: Page, booking: OwnBooking) -> ListedBooking:
     base = page.channel.base
     act = f"act?next={base}/bookings/{booking['id']}"
-    for member in list_other_memberships(page):
+    for member in _list_memberships(page):
         if member["company"] == booking.get("account"):
             return ListedBooking(booking, member["name"], f"{base}/account/companies/{member['id']}/{act}")
     for mandate in sorted(_list_mandates(page), key=lambda mandate: mandate["number"] is not None):
@@ -80,6 +79,12 @@ def describe(page: Page, booking: OwnBooking) -> ListedBooking:
     # what remains of a relative's is the part of a bundle
     names = {mandate["account"]: mandate["name"] for mandate in _list_mandates(page)}
     return ListedBooking(booking, names.get(booking.get("account"), ""))
+
+
+def _list_memberships(page: Page) -> list[dict[str, Any]]:
+    if page.acts_for_person or not page.channel.is_own_device:
+        return []
+    return [member for member in page.signed_in.memberships if member["company"] != page.actor.subject]
 
 
 def _list_mandates(page: Page) -> list[dict[str, Any]]:
