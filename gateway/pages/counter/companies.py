@@ -11,7 +11,7 @@ from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.companies.memberships import errors_of
 from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
-from gateway.pages.counter.visit import START
+from gateway.pages.counter.visit import START, match_offers
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
@@ -47,6 +47,7 @@ async def serve_company(page: ThisPage, membership: str) -> Response:
     await page.form()
     own_visit, clerk = page.signed_in.secret, await clerk_of(page)
     secret = await page.rpc.by(clerk.actor).call(identity.open_company_visit, own_visit, membership)
+    await match_offers(page, secret)
     response = RedirectResponse(await queue.begin_serving(page, secret) or START, 303)
     page.cookies.set(response, VISIT, secret)
     # so that both visits end together

@@ -17,7 +17,7 @@ from gateway.pages.auth.sign_out_cleanup import close_counter
 from gateway.pages.cases import search
 from gateway.pages.counter import card_reader, queue
 from gateway.pages.counter.card_reader import Card
-from gateway.pages.counter.visit import end_previous_visit, without_visit
+from gateway.pages.counter.visit import end_previous_visit, match_offers, without_visit
 from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity
@@ -241,6 +241,7 @@ async def _open(page: Page, presence_token: str, awaited: str) -> Response:
         secret = await page.call(identity.open_visit, page.signed_in.secret, presence_token)
     except SessionEnded as error:
         raise SignInNeeded(TARGET) from error
+    await match_offers(page, secret)
     booked = await queue.begin_serving(page, secret)
     target = await _page_of(page, secret, awaited) if awaited else booked or f"{VISIT_CHANNEL.base}/"
     response = RedirectResponse(target, 303)

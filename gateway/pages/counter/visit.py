@@ -83,19 +83,17 @@ async def _suggested_services(page: Page) -> list[dict[str, Any]]:
     return list((await page.items.offered_at(channel, district))["popular"])
 
 
-async def _load_todos(page: Page, filters: SearchFilters | None) -> list[dict[str, Any]]:
-    """Offers on older lists are found by the person's facts. If a search or their companies need the page's other call,
-    the menu's link finds them."""
-    has_spare_call = not page.signed_in.memberships and not (filters and filters.is_search)
-    if has_spare_call and (account := await account_of(page.rpc, page.actor)):
-        # Version skew with 0.5: its `cases` does not know the parameter.
-        with suppress(UnknownMethod):
-            return await page.call(cases.get_counter, account)
-    return await page.call(cases.get_counter)
+async def match_offers(page: Page, secret: str) -> None:
+    """Find the offers on lists that are older than the visitor's account, so that the visit's first page has them."""
+    # Version skew with 0.5: its `cases` does not know the method.
+    with suppress(ServiceUnavailable, UnknownMethod):
+        citizen = await page.request.app.state.visits.visitor(secret)
+        if citizen and (account := await account_of(page.rpc, citizen.actor)):
+            await page.rpc.by(citizen.actor).call(cases.get_offers, account)
 
 
 async def _show(page: Page, filters: SearchFilters | None = None, *, status: int = 200, error: str = "") -> Response:
-    todos = await _load_todos(page, filters)
+    todos = await page.call(cases.get_counter)
     district = page.district.code
     found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
     services = found["items"] if found else await _suggested_services(page)

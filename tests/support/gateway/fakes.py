@@ -290,6 +290,7 @@ DEFAULTS: dict[str, Any] = {
     "cases.list_earlier_files": {},
     "cases.list_declined_offers": [],
     "cases.get_own_tickets": [],
+    "cases.get_offers": {"may_see": True, "offers": []},
     "cases.get_own_offers": [],
     "cases.get_own_reminders": [],
     "cases.list_own_evidence": {"items": [], "next": None},

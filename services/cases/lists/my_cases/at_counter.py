@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
 from onehall.contracts.collection import NOTHING_TO_COLLECT
@@ -12,7 +12,6 @@ from services.cases.casework.progress import store as progress
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as case_store
 from services.cases.core.duplicate_claims.queries import find_repeated
-from services.cases.core.offers.matching import match_offers
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
@@ -45,7 +44,7 @@ _ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, ANSWER, PHOTO, ACCEPT, OFFER, GO
 MAX_UNDER_WAY: Final = 20
 
 
-def get_counter(tx: Transaction, account: Mapping[str, Any] | None = None) -> list[dict[str, Any]]:
+def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     """Return the person's cases and drafts with the next step for each: `{"next", "item", "item_name", "on", …}`.
 
     Steps that can be finished at once come first. In each entry:
@@ -57,12 +56,9 @@ def get_counter(tx: Transaction, account: Mapping[str, Any] | None = None) -> li
     - `step` names a step of the person that the clerk can confirm for them, in the version `sequence` of the case.
     - `repeats` are other cases with the same answers, if the next step is to accept the case.
 
-    With the person's `account`, offers are also found on lists that are older than it.
-
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
     """
     clerk = roles.clerk_at(tx.actor)
-    match_offers(tx, account)
     found = store.read_by_state(tx.session, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY), tx.catalogue.named_by, 0)
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)

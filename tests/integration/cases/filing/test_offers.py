@@ -370,7 +370,8 @@ def test_somebody_without_an_account_finds_the_offer_at_a_counter_or_after_regis
     bob = Person(city)
     city.offer(ann, bob, is_matched=False)
     ann.actor = replace(ann.actor, **AT_COUNTER)
-    assert [todo["next"] for todo in ann.call("get_counter", ann.account)] == ["offer"]
+    assert ann.offers() == ["600.00"]
+    assert [todo["next"] for todo in ann.call("get_counter")] == ["offer"]
     assert ann.file()["decision"] == "approved"
     assert bob.call("get_overview", None)["has_offer_lists"]
     assert bob.call("get_start", ITEM, bob.account)["item"]["list_offer"]["title"] == "冬季"

@@ -264,9 +264,12 @@ def test_a_hall_without_a_secret_of_its_own_is_closed_in_production() -> None:
 def test_a_visit_begins_with_a_card() -> None:
     proof = {"presence_token": "p-1", "expires_in": 120, "name": "张*"}
     rpc, client = at("onehall_hall", CLERK | {"identity.prove_presence": proof, "identity.open_visit": "v-1"})
+    rpc.answers["identity.get_visit"] = visiting()[0].answers["identity.get_visit"]
+    rpc.answers["identity.get_known_facts"] = {"name": "张三"}
     assert client.post("/hall/visits", data={"id_number": " 123 "}).headers["location"] == "/hall/visit/"
     assert rpc.of("identity.prove_presence") == [("123",)]
     assert rpc.of("identity.open_visit") == [("s-1", "p-1")]
+    assert rpc.of("cases.get_offers") == [({"name": "张三"},)]
     assert client.cookies["onehall_visit"] == "v-1"
 
 
@@ -285,6 +288,7 @@ def test_a_visit_begins_with_a_code_from_the_phone() -> None:
         "identity.send_presence_code": {"challenge": "c-1"},
         "identity.prove_presence_by_code": {"presence_token": "p-1", "expires_in": 120, "name": "张*"},
         "identity.open_visit": "v-1",
+        "identity.get_visit": visiting()[0].answers["identity.get_visit"],
         "identity.end_visit": None,
     }
     rpc, client = at("onehall_hall", CLERK | answers)
