@@ -85,6 +85,7 @@ def test_the_api_describes_every_part_of_an_item() -> None:
     assert {*described["Item"]["properties"]} == {
         *schema,
         "region_name",
+        "spared",
         "contacts",
         "fetched",
         "declaration",
