@@ -275,6 +275,8 @@ def extensions_of(error: Exception, translate: Catalogue) -> dict[str, Any]:
         extensions["detail"] = translate("result.damaged-photo")
     if extensions.get("case_status") == errors.UNSEALED:
         extensions["detail"] = translate("result.unsealed")
+    if isinstance(error, errors.ActionNotAllowed) and extensions.get("action") == "export_case":
+        extensions["detail"] = translate("archive.case-open")
     if "actions" in extensions:
         detail, actions = translate(f"problem.{problem_of(error).name}.detail"), ", ".join(extensions["actions"])
         extensions["detail"] = translate(

@@ -12,6 +12,10 @@
 #show heading.where(level: 2): set text(size: 10.5pt)
 // An empty box lets a long word break. `long_words.typ` measures each cell, which is too slow for thousands of rows.
 #show regex("[!-~]{40,}"): word => word.text.clusters().join(box())
+#let row-label(label) = {
+  show regex("[!-~]{22,}"): word => word.text.clusters().join(box())
+  text(fill: quiet, label)
+}
 
 #text(size: 20pt, weight: "bold", data.title)
 
@@ -25,7 +29,7 @@
       columns: (46mm, 1fr),
       inset: (left: 0mm, right: 3mm, y: 2mm),
       stroke: (x, y) => (bottom: 0.5pt + luma(190)),
-      ..rows.map(((label, value)) => (text(fill: quiet, label), value)).flatten()
+      ..rows.map(((label, value)) => (row-label(label), value)).flatten()
     )
   }
 }

@@ -17,11 +17,12 @@ from chassis.util import clock
 from chassis.util.spreadsheets.csv_writer import Identifier, write_file
 from gateway.archive.bag import Bag, ZipStream
 from gateway.archive.package import Packer
+from gateway.archive.staff_names import add_names, list_unnamed
 from gateway.certificates.download import HEADERS
 from gateway.files.download_names import attachment
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import cases
+from gateway.rpc_methods import cases, identity
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, TooManyAttempts
 
@@ -56,6 +57,7 @@ class Download:
             state.files.store, self._translate, self._zone, state.settings.base_url, state.describe_case_file
         )
         self._zip = ZipStream(clock.now().astimezone(self._zone))
+        self._staff_names: dict[str, str | None] = {}
 
     async def send_case(self, number: str) -> Response:
         return await self._respond(self._stream_case(number), f"case-{number}")
@@ -64,8 +66,17 @@ class Download:
         numbers = [case["number"] for case in batch["items"]]
         return await self._respond(self._stream_batch(batch), "-".join(["cases", *numbers[:1], *numbers[1:][-1:]]))
 
+    async def _export(self, number: str) -> Export:
+        export: Export = await self._rpc.call(cases.export_case, number, self._with_internal)
+        accounts = sorted({person["account"] for person in list_unnamed(export)} - self._staff_names.keys())
+        if accounts:
+            names = await self._rpc.call(identity.get_staff_names, accounts)
+            self._staff_names |= {account: names.get(account) for account in accounts}
+        add_names(export, self._staff_names)
+        return export
+
     async def _stream_case(self, number: str) -> AsyncGenerator[bytes]:
-        export = await self._rpc.call(cases.export_case, number, self._with_internal)
+        export = await self._export(number)
         async for piece in self._packer.pack(export, Bag(self._zip, number)):
             yield piece
         yield self._zip.finish()
@@ -76,7 +87,7 @@ class Download:
         blank = [""] * (len(_COLUMNS) - 2)
         for case in batch["items"]:
             try:
-                export = await self._rpc.call(cases.export_case, case["number"], self._with_internal)
+                export = await self._export(case["number"])
             except (ActionNotAllowed, NotFound, NotPermitted):
                 rows.append([Identifier(case["number"]), *blank, translate("archive.skipped")])
                 continue

@@ -104,9 +104,11 @@ class Packer:
             raise FileDamaged
 
     async def _render_copies(self, export: Export) -> dict[str, bytes]:
-        """Render the results of which the package has no issued file."""
+        """Render the results of which the package has no sealed file. The office's own file is only an annex."""
         record = export["record"]
-        included = {file["belongs_to"] for file in record["files"] if file["is_included"]}
+        included = {
+            file["belongs_to"] for file in record["files"] if file["is_included"] and file["origin"] != "issued"
+        }
         copies = {}
         for result in record["results"]:
             number = result["number"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import (
@@ -31,6 +31,8 @@ from onehall.contracts.questions import Form, held_licence
 Row = tuple[str, str]
 Table = tuple[str, Iterable[Row]]
 
+_APPLICANT_SECTION: Final = "申请人"
+
 
 def describe_pdfs(export: Export, translate: Catalogue, zone: ZoneInfo) -> dict[str, dict[str, Any]]:
     words = Wording(export["record"], export["service"], translate, zone)
@@ -49,7 +51,7 @@ def _describe_case(words: Wording) -> dict[str, Any]:
         "archive.parties": [("", _list_parties(words))],
         "archive.decision": [("", _describe_decision(words))],
         "archive.gaps": [("", [_describe_gap(words, gap, record["files"]) for gap in record["gaps"]])],
-        "archive.answers": words.final_form.shown(masked=False),
+        "archive.answers": _list_answers(words),
         "archive.corrections": [_describe_correction(words, correction) for correction in record["corrections"]],
         "archive.documents": [("", [_describe_document(words, document) for document in record["documents"]])],
         "archive.history": [("", history)],
@@ -161,6 +163,23 @@ def _describe_decision(words: Wording) -> Iterator[Row]:
         yield t("archive.remark"), t("archive.reopened")
     if record["results"] and record["results"][-1]["status"] != "valid":
         yield t("archive.status"), _describe_status(words, record["results"][-1])
+    for entry in record["history"]:
+        if entry["event"] == "case.result-revoked" and entry["sequence"] > decision["sequence"]:
+            yield t("archive.revoked-by"), join_lines(words.actor(entry), words.person(entry["asked_by"]))
+            yield t("archive.revocation-reason"), entry["note"] or t("archive.no-reason")
+
+
+def _list_answers(words: Wording) -> Sequence[Table]:
+    """In a form for both people and companies, a company's member answers the section "applicant" about themselves."""
+    t = words.translate
+    titles = {}
+    if words.record["parties"][0]["kind"] == "company":
+        for section in words.service.get("layout", ()):
+            facts = {words.service["form"]["properties"].get(name, {}).get("x-known") for name in section["fields"]}
+            is_personal = "name" in facts and "company-name" not in facts
+            if is_personal and section["title"].get("zh-Hans") == _APPLICANT_SECTION:
+                titles[t.pick(section["title"])] = t("archive.role-agent")
+    return [(titles.get(title, title), rows) for title, rows in words.final_form.shown(masked=False)]
 
 
 def _describe_gap(words: Wording, gap: Gap, files: Sequence[File]) -> Row:

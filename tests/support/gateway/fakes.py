@@ -277,6 +277,7 @@ ACCOUNT = {"name": "张三", "is_name_confirmed": True, "documents": [["id_numbe
 """The response of `identity.get_known_facts` about a person."""
 DEFAULTS: dict[str, Any] = {
     "identity.list_mandates": {"received": [], "given": []},
+    "identity.get_staff_names": {},
     "cases.get_city": None,
     "cases.get_guide": {"life_events": [], "themes": [], "popular": [], "total": 0},
     "cases.get_offered_at": {"popular": [], "themes": [], "total": 0},

@@ -8,13 +8,13 @@ from typing import Any
 
 from chassis.db.database import Session
 from onehall.contracts import access
-from onehall.contracts.actors import STAFF_ROLES
+from onehall.contracts.actors import ARCHIVE_SCOPE, STAFF_ROLES
 from onehall.contracts.city import InUse, PostCount
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.staff_import import SHEET_ROLES, ListedStaff
 from onehall.contracts.responses.staff_invitations import InvitedCount
 from services.identity.core.accounts.domain import normalize_username
-from services.identity.core.accounts.roles import OPERATOR
+from services.identity.core.accounts.roles import OFFICER, OPERATOR
 from services.identity.core.audit_log.commands import record_access
 from services.identity.core.audit_log.domain import administrative_access
 from services.identity.core.identifiers import lookup
@@ -96,6 +96,16 @@ def get_post_counts(tx: Transaction) -> list[PostCount]:
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("get_post_counts")
     return store.count_posts(tx.session)
+
+
+def get_staff_names(tx: Transaction, subjects: list[str]) -> dict[str, str]:
+    """Return the names of those who are or were staff, for a case file. Raise `NotPermitted` unless the caller is an
+    officer or an archive's system."""
+    actor = tx.actor
+    is_archive = actor.subject == actor.client and actor.has_scope(ARCHIVE_SCOPE)
+    if actor.is_for_another or not (is_archive or actor.has_role(OFFICER)):
+        raise NotPermitted("get_staff_names")
+    return store.load_names(tx.session, subjects)
 
 
 def list_working(tx: Transaction, role: str, department: str | None) -> list[dict[str, str | None]]:

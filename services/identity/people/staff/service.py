@@ -37,6 +37,7 @@ class StaffEntrypoints(IdentityBase):
             return queries.list_page(tx.session, role, department, after, PAGE_SIZE, search, invited=invited)
 
     list_staff_of = rpc_in_transaction(queries.list_working)
+    get_staff_names = rpc_in_transaction(queries.get_staff_names)
     get_post_counts = rpc_in_transaction(queries.get_post_counts)
 
     @rpc

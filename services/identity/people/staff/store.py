@@ -20,6 +20,16 @@ _POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
 # written exactly as in the index, because otherwise PostgreSQL does not use the index
 _IS_LISTED = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
 _IS_AT_CASES = _ACCOUNT.roles.overlap([CLERK, OFFICER])
+# only the log still says that somebody who has left was staff
+_STAFF_NAMES = text(
+    """
+    SELECT subject, name FROM accounts WHERE subject = ANY (CAST(:subjects AS text[])) AND closed_at IS NULL AND (
+        roles <> '{}' OR paused_roles <> '{}' OR EXISTS (
+            SELECT FROM access_log WHERE account = accounts.subject AND what = 'staff' AND detail LIKE 'revoked%'
+        )
+    )
+    """
+)
 _WAITS = (text(IS_INVITED), _ACCOUNT.roles != text("'{}'"), *IS_OPEN)
 _INVITED = literal_column(IS_INVITED, Boolean).label("is_invited")
 
@@ -172,3 +182,7 @@ def load_shown(session: Session, subject: str) -> Any:
             last.label("last_sign_in"),
         ).where(_ACCOUNT.subject == subject)
     ).one()
+
+
+def load_names(session: Session, subjects: list[str]) -> dict[str, str]:
+    return {row.subject: row.name for row in session.execute(_STAFF_NAMES, {"subjects": subjects})}

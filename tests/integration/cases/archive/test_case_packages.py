@@ -14,6 +14,7 @@ from zipfile import ZipFile, is_zipfile
 
 import bagit
 import psutil
+import pypdfium2
 import pytest
 from sqlalchemy import text
 from starlette.requests import Request
@@ -32,9 +33,11 @@ from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core import store
 from services.cases.core.handling import notes
+from services.cases.documents.results import commands as results
 from tests.support.cases import served_case
 from tests.support.cases.archive import Archive, make_archive_system
 from tests.support.cases.joint import Birth
+from tests.support.cases.linking import COMPANY
 from tests.support.cases.step_rules import item_with
 from tests.support.cases.workflow import Work
 from tests.support.checks.case_packages import open_batch, open_package
@@ -51,8 +54,8 @@ class Office(served_case.Office):
     _export_case = staticmethod(export_case)
     _list_ended_cases = staticmethod(ended_cases.list_ended_cases)
 
-    def __init__(self, database):
-        super().__init__(database, documents={"photo": {"name": "犬只照片", "required": False}})
+    def __init__(self, database, **changes):
+        super().__init__(database, documents={"photo": {"name": "犬只照片", "required": False}}, **changes)
         self.system = make_archive_system(self.department)
         self.supervisor = replace(self.eve, roles=("officer", "supervisor"))
         (self.item,) = self.catalogue.all()
@@ -134,6 +137,66 @@ def test_the_pdf_says_who_decided_and_why(office):
     assert "由谁作出审批人员Eve理由或意见不属于本机关职权" in package.text
     assert "保管期限未设定" in package.text
     assert "Casenumber" in office.package(lang="en").text
+
+
+def test_clerks_and_officers_whom_cases_has_no_name_for_are_named(office):
+    office.act("accept", CLERK)
+    office.act("refuse", office.dan)
+    office.do(notes.add_note, office.dan, office.number, "法院来函")
+    assert ("decider-not-named", None) in office.package().gaps
+    asked = []
+
+    def get_names(subjects):
+        asked.append(subjects)
+        return {CLERK.subject: "Carol", office.dan.subject: "Dan"}
+
+    office.rpc.answers["identity.get_staff_names"] = get_names
+    package = office.package(internal=True)
+    assert "窗口人员Carol" in package.text
+    assert "由谁作出审批人员Dan" in package.text
+    assert "Dan" in package.read("internal/internal.pdf")
+    assert ("decider-not-named", None) not in package.gaps
+    assert asked == [[CLERK.subject, office.dan.subject]]
+
+
+def test_a_companys_member_is_not_called_the_applicant(cases_database):
+    office = Office(cases_database, audience="any")
+    office.end_another()
+    assert "（最终版本）申请人姓名" in office.package().text
+    office.end_another(COMPANY)
+    assert "（最终版本）经办人或代办人姓名" in office.package().text
+
+
+@pytest.fixture
+def approved(office):
+    """A case whose approval has no seal, and came with a file of the office."""
+    office.go_to("pay")
+    office.act("finish_step", on_paper=True)
+    office.api(office.eve, "POST", "result/file", files={"file": ("附图.pdf", PDF)}).raise_for_status()
+    office.work()
+    office.act("approve", office.eve)
+    return office
+
+
+def test_the_offices_file_does_not_stand_in_for_the_decision(approved):
+    assert [file["origin"] for file in approved.package().record["files"]] == ["issued", "copy"]
+
+
+def test_the_decision_says_who_has_revoked_it_and_why(approved):
+    approved.do(results.revoke, approved.supervisor, approved.number, "false-statement", "合同系伪造")
+    summary = approved.package().text.partition("（最终版本）")[0]
+    assert "由谁宣布失效审批人员Eve失效理由合同系伪造" in summary
+
+
+def test_a_long_path_stays_in_its_column(office):
+    office.go_to("inspect").act("refuse", office.eve)
+    with pypdfium2.PdfDocument(office.package().files["case.pdf"]) as document:
+        labels = "".join(page.get_textpage().get_text_bounded(right=200, bottom=48) for page in document)
+    assert f"results/{office.number}-1-copy.pdf" in "".join(labels.split())
+
+
+def test_an_open_case_says_when_its_file_can_be_downloaded(office):
+    assert "结束后才能下载案卷" in office.page(office.dan, "/package").text
 
 
 def test_a_lapsed_case_has_a_package(cases_database, office):
@@ -244,7 +307,6 @@ def test_500_mb_are_streamed(office, scan):
     asyncio.run(download())
     scan.unlink()
     assert sum(length for length, _ in samples) > size
-    print("MEMORY", max(memory for _, memory in samples) - before)
     assert max(memory for _, memory in samples) - before < 100_000_000
 
 

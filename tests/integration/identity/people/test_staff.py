@@ -8,7 +8,7 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
 from services.identity.authentication.sessions.queries import get_session
 from services.identity.core.accounts.roles import Post, require_operator
@@ -439,3 +439,27 @@ def test_only_platform_clients_list_the_staff_in_a_role_of_a_department(driver, 
             ask(stranger)
     with pytest.raises(InvalidInput):
         ask(client, "king")
+
+
+def test_case_files_get_the_names_of_present_and_former_staff_only(driver, manage):
+    clerk = driver.register(roles=("clerk",))
+    leaver = driver.register(roles=("clerk",))
+    citizen = driver.register()
+    manage(staff.revoke, leaver, ["clerk"])
+    manage(staff.disable, citizen)
+
+    def get_names(actor):
+        with driver.database.transaction() as session:
+            subjects = [clerk.subject, leaver.subject, citizen.subject]
+            return staff_queries.get_staff_names(driver.tx(session, actor), subjects)
+
+    officer = Actor("dan", "web", roles=("officer",), department=CIVIL)
+    archive = Actor("archive", "archive", department=CIVIL, scopes=(ARCHIVE_SCOPE,))
+    assert get_names(officer) == get_names(archive) == {clerk.subject: clerk.name, leaver.subject: leaver.name}
+    for stranger in (
+        Actor(citizen.subject, "archive", scopes=(ARCHIVE_SCOPE,)),
+        Actor(clerk.subject, "hall", roles=("clerk",)),
+        Actor("system", "system", department=CIVIL, scopes=("cases", "cases:work")),
+    ):
+        with pytest.raises(NotPermitted):
+            get_names(stranger)
