@@ -26,14 +26,14 @@ _ID: Final = "id-number"
 _COMPANY: Final = "company-name"
 _CODE: Final = "credit-code"
 _PAIRS: Final = {"individual": [(_PERSON, _ID)], "organisation": [(_COMPANY, _CODE)]}
-_ROLE: Final = "(?:申请人|补贴对象|补助对象|对象|人员|户主|享受人)?"
+_ROLE: Final = "(?:申请人|(?:补贴|补助|救助)?对象|人员|户主|享受人|受[助益]人|老年?人|残疾人|儿童|学生|职工)?"
 _USUAL_HEADINGS: Final = {
     _PERSON: re.compile(f"{_ROLE}姓名|fullname"),
     _ID: re.compile(f"{_ROLE}(?:公民|居民)?(?:身份证件?|身份|证件)(?:号码?)?"),
     _COMPANY: re.compile("(?:企业|单位|公司|市场主体|经营主体)?名称"),
     _CODE: re.compile("(?:企业|单位)?(?:统一)?(?:社会)?(?:统一)?信用代码"),
 }
-_AMOUNT_IN_YUAN: Final = re.compile(r"(?:补贴|补助|奖励|奖补|发放)?金额(?:\(元\))?")
+_AMOUNT_IN_YUAN: Final = re.compile(r"(?:补贴|补助|津贴|救助|资助|奖励|奖补|发放)?金额(?:\(元\))?")
 _IN_TEN_THOUSANDS: Final = re.compile(r"单位\(?万元")
 _LIKE_NUMBER: Final = re.compile("[0-9]{6}[0-9A-Z*]{8}|E\\+", re.IGNORECASE)
 _LOST_DIGITS: Final = re.compile("[0-9]{15}000")

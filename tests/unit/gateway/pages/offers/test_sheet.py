@@ -29,6 +29,13 @@ def test_titles_further_columns_repeated_headings_and_footers_are_skipped():
     assert found.errors == []
 
 
+@pytest.mark.parametrize(("role", "amount"), [("老人", "津贴金额"), ("残疾人", "补贴金额"), ("学生", "资助金额（元）")])
+def test_headings_may_name_the_beneficiary_beside_a_guardian(role, amount):
+    headings = f"监护人姓名|监护人身份证号|{role}姓名|{role}身份证号|{amount}"
+    [row] = read([headings, f"李四|{new_id_number()}|{ROW}"]).rows
+    assert (row["name"], row["number"]) == ("张三", NUMBER)
+
+
 def test_a_row_with_a_company_is_never_its_representatives():
     code = new_credit_code()
     found = read([f"单位名称|社会信用代码|{HEADINGS}", f"青山公司|{code}|{ROW}", f"绿水公司||{ROW}"])
