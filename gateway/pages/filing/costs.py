@@ -39,6 +39,9 @@ def costs_in(found: DraftFile, translate: Catalogue) -> Costs | None:
     every = found["costs"]
     if not every:
         return None
+    if not any(cost["fee"] or cost.get("fee_note") for cost in every) and found["item"].get("list_offer"):
+        # the offer's message says that confirming is free, and warns of whoever asks for money
+        return None
     chosen = [each for each in every if each["is_chosen"]]
     paid = [each for each in chosen if not _is_free(each["fee"])]
     return Costs(

@@ -26,7 +26,7 @@ def part(fee: dict[str, Any] | None, item: str = "card", **more: bool) -> dict[s
 
 
 def costs_of(*parts: dict[str, Any]) -> Any:
-    return costs_in({"costs": list(parts)}, translate)
+    return costs_in({"item": {}, "costs": list(parts)}, translate)
 
 
 @pytest.mark.parametrize(
@@ -123,3 +123,9 @@ def test_the_amount_of_a_fee_is_shown_once(fee: dict[str, Any], words: str) -> N
 
 def test_a_fee_without_an_amount_has_the_words_of_the_guide() -> None:
     assert costs_of(part(None, "dog", fee_note={"en": "By weight"})).lines == [("dog", "By weight")]
+
+
+def test_an_offer_sends_nobody_to_ask_for_a_fee_but_shows_a_known_one() -> None:
+    offered: Any = {"item": {"list_offer": {"title": "Winter"}}}
+    assert costs_in(offered | {"costs": [part(None)]}, translate) is None
+    assert costs_in(offered | {"costs": [part(ONCE)]}, translate) == costs_of(part(ONCE))
